@@ -8,12 +8,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.seam.ReadWaits;
+import org.orrery.sql.exec.rows.HelperMemory;
 
 /**
  * The threads of the compute pool that help a statement with one piece of work. A user's routine
@@ -23,26 +25,19 @@ import org.orrery.base.seam.ReadWaits;
  * @param <T> what each thread makes of its part
  */
 public final class HelpingThreads<T> implements AutoCloseable {
-  private static final ScopedValue<Boolean> IS_HELPING = ScopedValue.newInstance();
-
   private final ExecutionContext context;
   private final List<Helper<T>> helpers = new ArrayList<>();
 
-  /** No threads yet. */
-  public HelpingThreads(ExecutionContext context) {
+  private HelpingThreads(ExecutionContext context) {
     this.context = context;
-  }
-
-  private static <T> T help(Supplier<T> work) {
-    return ScopedValue.where(IS_HELPING, true).call(work::get);
   }
 
   /** Whether this is such a thread, not the session's. */
   public static boolean isHelping() {
-    return IS_HELPING.isBound();
+    return HelperMemory.current() != null;
   }
 
-  /** Fails inside {@link #help}. */
+  /** Fails in such a thread. */
   public static void refuse() {
     Invariant.check(!isHelping(), "a routine was called outside its session's thread");
   }
@@ -54,7 +49,8 @@ public final class HelpingThreads<T> implements AutoCloseable {
           () -> {
             work.run();
             return true;
-          });
+          },
+          Long.MAX_VALUE);
       work.run();
       var _ = threads.results();
     }
@@ -93,7 +89,14 @@ public final class HelpingThreads<T> implements AutoCloseable {
       SharedWork work,
       Function<Operator, T> reader) {
     try (var threads = new HelpingThreads<T>(context)) {
-      work.onMuch(() -> threads.ask(() -> part(start, work, reader)));
+      long bytesBefore = context.memory().bytes();
+      work.onMuch(
+          () -> {
+            // Each helper will soon hold as much as this thread does now.
+            long bytes = work.holdsRows() ? 0 : context.memory().bytes() - bytesBefore;
+            long fitting = context.memory().freeBytes() / 2 / Math.max(1, bytes);
+            threads.ask(() -> part(start, work, reader), Math.max(1, fitting));
+          });
       try {
         var results = new ArrayList<T>();
         results.add(reader.apply(start.get()));
@@ -120,16 +123,19 @@ public final class HelpingThreads<T> implements AutoCloseable {
     }
   }
 
-  /** Asks all other threads to do some work once they are free. */
-  public void ask(Supplier<T> work) {
-    Supplier<T> help = () -> ReadWaits.cancellable(context::checkCancelled, () -> help(work));
-    for (int worker = 1; worker < context.threadCount(); worker++) {
+  /** Asks the other threads, up to a number, to do some work once they are free. */
+  private void ask(Supplier<T> work, long countMax) {
+    var bytesOfAll = new AtomicLong();
+    for (int worker = 1; worker < context.threadCount() && worker <= countMax; worker++) {
+      var memory = new HelperMemory(context.memory(), bytesOfAll, worker);
+      Supplier<T> help =
+          () -> ReadWaits.cancellable(context::checkCancelled, () -> memory.during(work));
       helpers.add(Helper.ask(context.scheduler().compute(), help));
     }
   }
 
   /** Waits for the threads that have begun, and gives their results or the first error. */
-  public List<T> results() {
+  private List<T> results() {
     var results = new ArrayList<T>();
     for (Helper<T> helper : helpers) {
       helper.dismiss();

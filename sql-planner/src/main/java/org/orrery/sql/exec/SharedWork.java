@@ -10,6 +10,11 @@ public interface SharedWork {
   /** Holds back other threads and nodes until a condition holds, which the only reader tests. */
   void shareOnce(BooleanSupplier condition);
 
+  /** Whether it takes memory itself while the first reader is alone, as a sort does. */
+  default boolean holdsRows() {
+    return false;
+  }
+
   /** Gives nothing more, so that all readers end soon. */
   void close();
 }

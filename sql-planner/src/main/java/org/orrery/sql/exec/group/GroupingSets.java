@@ -151,13 +151,29 @@ public final class GroupingSets {
           this::recountGrowth);
     }
     if (grows) {
-      for (GroupingSets other : others) {
-        other.close();
-        other.all = List.of();
-        other.direct = other.all;
-      }
+      others.forEach(GroupingSets::discard);
       recount();
     }
+  }
+
+  /** Whether all groups are in memory, and take no more of it with further rows. */
+  public boolean hasSteadyStates() {
+    return !grows() && !overflows();
+  }
+
+  /** Takes the groups of other sets, which are freed. More may be merged afterwards. */
+  public void absorb(GroupingSets other) {
+    merge(List.of(other), /* isLast= */ false);
+    other.discard();
+    recount();
+  }
+
+  private void discard() {
+    close();
+    all = List.of();
+    direct = all;
+    waiting.clear();
+    recount();
   }
 
   private void recountGrowth() {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
 import org.orrery.sql.exec.fragment.PortableReader;
@@ -350,13 +351,24 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
     GroupPartitions divided = owner == null ? null : owner.partitions;
     if (divided != null) {
-      parts.forEach(part -> part.moveTo(divided));
+      HelpingThreads.deal(factory.context(), parts.size(), () -> i -> parts.get(i).moveTo(divided));
     } else if (parts.size() > 1) {
-      var others = new ArrayList<>(parts);
+      var others = new ArrayList<>(fewer(parts, result));
       others.remove(result);
       result.merge(others, total == null);
     }
     return result;
+  }
+
+  /**
+   * Merges the parts of many threads in pairs. The first part stays, so no other may be the result.
+   */
+  private List<GroupingSets> fewer(List<GroupingSets> parts, GroupingSets result) {
+    return parts.indexOf(result) <= 0
+            && !hasDistinct
+            && Each.all(parts, GroupingSets::hasSteadyStates)
+        ? PairMerges.of(parts, factory.context(), GroupingSets::groupCount, GroupingSets::absorb)
+        : parts;
   }
 
   @Override

@@ -193,7 +193,9 @@ final class FirstOfKeyOperator implements Operator, PartReader<FirstRowByKey> {
   public FirstRowByKey merge(List<FirstRowByKey> parts) {
     FirstRowByKey all = parts.getFirst();
     if (!isGivenUp()) {
-      parts.subList(1, parts.size()).forEach(all::merge);
+      List<FirstRowByKey> fewer =
+          PairMerges.of(parts, factory.context(), FirstRowByKey::keyCount, FirstRowByKey::merge);
+      fewer.subList(1, fewer.size()).forEach(all::merge);
     }
     return all;
   }

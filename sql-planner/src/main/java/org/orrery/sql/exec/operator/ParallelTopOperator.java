@@ -178,7 +178,10 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
   }
 
   @Override
-  public TopOperator merge(List<TopOperator> parts) {
+  public TopOperator merge(List<TopOperator> read) {
+    List<TopOperator> parts =
+        PairMerges.of(
+            read, factory.context(), TopOperator::heldCount, (one, other) -> other.moveTo(one));
     TopOperator first = parts.getFirst();
     for (TopOperator other : parts.subList(1, parts.size())) {
       other.moveTo(first);

@@ -33,6 +33,10 @@ public final class GroupTrial implements Operator {
   private @Nullable Operator rows;
   private @Nullable ScanSplits splits;
   private long scannedBefore;
+
+  /** What the query held at the first rows, such as the tables of joins. */
+  private long bytesBefore = Long.MAX_VALUE;
+
   private volatile boolean isDecided;
   private volatile @Nullable CutScan cut;
 
@@ -52,10 +56,9 @@ public final class GroupTrial implements Operator {
    * @param rowCount the rows that it has added to its groups
    */
   public boolean endsAt(long groupCount, long rowCount, QueryMemory.Share memory) {
-    boolean isLarge =
-        plan.scan().indexes().firstOf() == null
-            && (memory.bytes() >= portionRows * BYTES_A_PORTION_ROW || !memory.mayDouble());
-    if ((isLarge || areMany(groupCount, rowCount)) && !HelpingThreads.isHelping() && !isDecided) {
+    if (!isDecided
+        && !HelpingThreads.isHelping()
+        && (isLarge(memory) || areMany(groupCount, rowCount))) {
       isDecided = true;
       ExecutionContext context = factory.context();
       CutScan found =
@@ -69,6 +72,15 @@ public final class GroupTrial implements Operator {
       }
     }
     return isGivenUp();
+  }
+
+  /** Whether the states of the session's thread are large, or those of many threads together. */
+  private boolean isLarge(QueryMemory.Share memory) {
+    long allBytes = factory.context().memory().bytes();
+    bytesBefore = Math.min(bytesBefore, allBytes);
+    long bytes = Math.max(memory.bytes(), (allBytes - bytesBefore) / 2);
+    return plan.scan().indexes().firstOf() == null
+        && (bytes >= portionRows * BYTES_A_PORTION_ROW || !memory.mayDouble());
   }
 
   /** Notes the grouping's input, before it is read. */

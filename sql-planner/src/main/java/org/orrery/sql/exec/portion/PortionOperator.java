@@ -9,6 +9,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.rows.HelperMemory;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -78,6 +79,9 @@ final class PortionOperator implements Operator {
 
   /** Begins further portions; false when none is left. */
   private boolean begin() {
+    if (isHelper && HelperMemory.shouldLeave()) {
+      return false;
+    }
     long rows = portions.rowsOf(1);
     double portionBytes = (double) ROW_BYTES * rows + KEPT_BYTES_MAX;
     int threads =

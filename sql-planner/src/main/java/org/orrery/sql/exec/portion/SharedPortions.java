@@ -218,6 +218,11 @@ public final class SharedPortions implements SharedWork {
   }
 
   @Override
+  public boolean holdsRows() {
+    return true;
+  }
+
+  @Override
   public void shareOnce(BooleanSupplier condition) {
     BooleanSupplier earlier = mayShare;
     mayShare = () -> condition.getAsBoolean() && earlier.getAsBoolean();

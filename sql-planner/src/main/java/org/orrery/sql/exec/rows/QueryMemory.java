@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.rows;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
@@ -80,6 +81,7 @@ public final class QueryMemory {
   public final class Share implements AutoCloseable {
     private final String what;
     private final long heldMax;
+    private final @Nullable HelperMemory helper = HelperMemory.current();
     private long held;
 
     private Share(String what, long heldMax) {
@@ -101,6 +103,9 @@ public final class QueryMemory {
       held = newBytes;
       long total = bytes.addAndGet(more);
       long poolTotal = pool.add(more);
+      if (helper != null) {
+        helper.add(more);
+      }
       if (more > 0 && total > pool.queryBytesMax()) {
         throw outOfMemory("a query", pool.queryBytesMax());
       }

@@ -19,6 +19,7 @@ import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.SharedWork;
+import org.orrery.sql.exec.rows.HelperMemory;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.storage.api.ChunkInfo;
@@ -63,6 +64,9 @@ public final class ScanSplits implements SharedWork {
   private final @Nullable ScanBound bound;
   private final Reads reads;
   private final List<Reading> readings = new ArrayList<>();
+
+  /** The readings that their readers have left. */
+  private final List<Reading> aside = new ArrayList<>();
 
   /** What this node reads after the splits, once they were cut into pieces. */
   private @Nullable Queue<Opener> pieces;
@@ -499,6 +503,10 @@ public final class ScanSplits implements SharedWork {
       opened = null;
       return begin(first);
     }
+    Reading left = help == null ? null : takeAside();
+    if (left != null) {
+      return left;
+    }
     if (spread != null
         && awayReads != null
         && AWAY_READ_BLOCKS * awayReads.getAsLong() >= blocksOfVeryMuch) {
@@ -600,16 +608,44 @@ public final class ScanSplits implements SharedWork {
     rowsOfChunks = rows;
   }
 
+  /**
+   * Takes a cursor from a helper that {@linkplain HelperMemory holds too much}, and counts its rows
+   * so far. One of the readers that stay goes on with it.
+   *
+   * @return false if the reader has to go on
+   */
+  boolean leave(Reading reading, long rows) {
+    if (help == null || !HelperMemory.shouldLeave() || !putAside(reading)) {
+      return false;
+    }
+    count(reading, rows);
+    return true;
+  }
+
+  private synchronized boolean putAside(Reading reading) {
+    return !isClosed && readings.size() - aside.size() > 1 && aside.add(reading);
+  }
+
+  private synchronized @Nullable Reading takeAside() {
+    return aside.isEmpty() ? null : aside.removeLast();
+  }
+
   /** Closes what was read, and counts its rows. */
   void end(Reading reading, long rows) {
     synchronized (this) {
       readings.remove(reading);
+    }
+    count(reading, rows);
+    reading.cursor().close();
+  }
+
+  private void count(Reading reading, long rows) {
+    synchronized (this) {
       if (rowsOfChunks != null && rows > 0) {
         rowsOfChunks.merge(reading.chunkId(), rows, Long::sum);
       }
     }
     reads.counters().addRows(rows);
-    reading.cursor().close();
   }
 
   /** Whether readers should end. */
@@ -618,7 +654,12 @@ public final class ScanSplits implements SharedWork {
   }
 
   @Override
-  public synchronized void close() {
-    isClosed = true;
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    for (Reading left = takeAside(); left != null; left = takeAside()) {
+      end(left, 0);
+    }
   }
 }

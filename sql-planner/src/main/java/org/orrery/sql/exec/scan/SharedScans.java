@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
+import org.orrery.sql.exec.rows.HelperMemory;
 
 /**
  * The scans of partitions or of a UNION ALL, for threads that read them together. Each reader takes
@@ -38,11 +39,12 @@ public final class SharedScans implements SharedWork {
 
   /** An operator for the rows that no other has taken. The session's thread makes the first. */
   public Operator reader() {
+    boolean isHelper = isPrepared;
     if (!isPrepared && help != null) {
       isPrepared = true;
       parts = prepare.get();
     }
-    return parts.isEmpty() ? alone.get() : new Reader();
+    return parts.isEmpty() ? alone.get() : new Reader(isHelper);
   }
 
   @Override
@@ -84,14 +86,22 @@ public final class SharedScans implements SharedWork {
   }
 
   private final class Reader implements Operator {
+    private final boolean isHelper;
     private @Nullable Operator current;
     private int nextToHelp;
+
+    Reader(boolean isHelper) {
+      this.isHelper = isHelper;
+    }
 
     @Override
     public @Nullable Batch next() {
       Batch batch = current == null ? null : current.next();
       while (batch == null) {
         close();
+        if (isHelper && HelperMemory.shouldLeave()) {
+          return null;
+        }
         Part part = take();
         for (; part == null && nextToHelp < parts.size(); nextToHelp++) {
           part = parts.get(nextToHelp).splits.hasReaders() ? parts.get(nextToHelp) : null;

@@ -75,6 +75,10 @@ public final class TableScanOperator implements Operator {
   private @Nullable Contenders contenders;
   private @Nullable UnreadColumns unread;
   private boolean hasBegun;
+
+  /** Whether other readers have taken over. */
+  private boolean hasLeft;
+
   private boolean isAtEnd;
   private boolean isLate;
   private boolean isDeferring;
@@ -359,8 +363,14 @@ public final class TableScanOperator implements Operator {
   }
 
   private @Nullable ScanCursor nextBlock() {
-    while (true) {
+    while (!hasLeft) {
       if (reading != null) {
+        if (splits.leave(reading, rowsRead)) {
+          hasLeft = true;
+          reading = null;
+          rowsRead = 0;
+          return null;
+        }
         if (!splits.isClosed() && reading.cursor().next()) {
           return reading.cursor();
         }
@@ -378,6 +388,7 @@ public final class TableScanOperator implements Operator {
         chunkIds = new LongVector(0);
       }
     }
+    return null;
   }
 
   private @Nullable Batch read(ScanCursor block) {

@@ -117,6 +117,11 @@ public final class TopOperator implements Operator {
     return file != null;
   }
 
+  /** How many rows it has in memory. */
+  public long heldCount() {
+    return buffer.rowCount();
+  }
+
   /** The wanted rows in no order, in memory. */
   public RowStore rows() {
     read();

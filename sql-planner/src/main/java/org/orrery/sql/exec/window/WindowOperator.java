@@ -16,6 +16,7 @@ import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.WindowCall;
+import org.orrery.sql.exec.rows.HelperMemory;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.VectorCopy;
@@ -32,6 +33,10 @@ public final class WindowOperator implements Operator {
 
   private final PhysicalPlan.Window plan;
   private final WindowSlices slices;
+
+  /** Whether another reader came first, which stays to the end. */
+  private final boolean isHelper;
+
   private final ExecutionContext context;
   private final QueryMemory.Share memory;
   private final QueryMemory.Share places;
@@ -54,6 +59,7 @@ public final class WindowOperator implements Operator {
   WindowOperator(PhysicalPlan.Window plan, WindowSlices slices, ExecutionContext context) {
     this.plan = plan;
     this.slices = slices;
+    this.isHelper = slices.hasBegun();
     this.context = context;
     this.memory = context.memory().share("A window");
     this.places = context.memory().share("A window");
@@ -66,7 +72,8 @@ public final class WindowOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     while (rows == null || !rows.nextPage()) {
-      slice = slices.take(memory, endSlice());
+      Queue<Vector[]> spare = endSlice();
+      slice = isHelper && HelperMemory.shouldLeave() ? null : slices.take(memory, spare);
       if (slice == null) {
         return null;
       }

@@ -76,6 +76,11 @@ public final class WindowSlices implements SharedWork {
   }
 
   @Override
+  public boolean holdsRows() {
+    return true;
+  }
+
+  @Override
   public void shareOnce(BooleanSupplier condition) {
     BooleanSupplier earlier = mayShare;
     mayShare = () -> condition.getAsBoolean() && earlier.getAsBoolean();
@@ -89,6 +94,10 @@ public final class WindowSlices implements SharedWork {
                 call.function().implementation()
                         instanceof FunctionDef.Implementation.Aggregate(var aggregate)
                     && aggregate.keepsOrder());
+  }
+
+  boolean hasBegun() {
+    return hasBegun;
   }
 
   /** The offsets of a call's frame, once a slice was taken. */

@@ -33,15 +33,28 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   /** So many statements at once are each computed by as many threads as there are processors. */
   private static final int HELPED_STATEMENTS = 4;
 
+  /** Threads have buffers, so a statement gets one for each so much heap, and the pool two. */
+  private static final long THREAD_HEAP_BYTES = 128L << 20;
+
   /** When the empty timer of {@link #keepTimersAsleep} is due. */
   private static final long AHEAD_NANOS = 100_000_000;
 
   private final AtomicBoolean hasTimerAhead = new AtomicBoolean();
-  private final int computeThreads = Runtime.getRuntime().availableProcessors();
-  private final ThreadPoolExecutor compute = compute(HELPED_STATEMENTS * computeThreads);
+  private final int computeThreads =
+      threadsOf(Runtime.getRuntime().availableProcessors(), THREAD_HEAP_BYTES, 2);
+  private final ThreadPoolExecutor compute =
+      compute(
+          threadsOf(
+              HELPED_STATEMENTS * computeThreads, THREAD_HEAP_BYTES / 2, 2 * HELPED_STATEMENTS));
 
   /** Only starts threads, at their time. Its own thread ends when nothing is to come. */
   private final ScheduledThreadPoolExecutor timers = timers();
+
+  /** As many threads as are wanted and the heap has room for. */
+  private static int threadsOf(int wanted, long bytesOfEach, int roomMin) {
+    return (int)
+        Math.min(wanted, Math.max(roomMin, Runtime.getRuntime().maxMemory() / bytesOfEach));
+  }
 
   private static ThreadPoolExecutor compute(int threads) {
     return withoutIdleThreads(
