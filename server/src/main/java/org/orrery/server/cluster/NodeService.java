@@ -309,7 +309,8 @@ public final class NodeService implements ClientPort.Receiver, ClusterAccess, Au
   /** How often this node has asked others for bytes of segments that it does not keep. */
   public long awayReads() {
     ClusterNode node = cluster;
-    return node == null ? 0 : node.member().keeping().files().awayReads();
+    ClusterMember member = node == null ? null : node.member();
+    return member == null ? 0 : member.keeping().files().awayReads();
   }
 
   @Override
