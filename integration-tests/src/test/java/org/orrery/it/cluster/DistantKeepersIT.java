@@ -144,22 +144,22 @@ class DistantKeepersIT {
   }
 
   private void load(Work work) throws SQLException {
-    String script =
-        """
-        CREATE TABLE IF NOT EXISTS %2$s AS
-          SELECT n, n %% 100 AS device, hashint4(n) & 65535 AS trace, hashint8(n) / 7::float8 AS noise,
-            left(md5(n::text), 8) AS note
-          FROM generate_series(0, %3$d * %4$d - 1) n;
-        CREATE UNIQUE INDEX IF NOT EXISTS %2$s_key ON %2$s (device, n);
-        CREATE TABLE %1$s (LIKE %2$s, PRIMARY KEY (device, n));
-        SELECT create_hypertable('%1$s', by_range('n', %4$d), create_default_indexes => false);
-        CREATE INDEX ON %1$s (trace);
-        ALTER TABLE %1$s SET (timescaledb.compress, timescaledb.compress_segmentby = 'device');
-        INSERT INTO %1$s SELECT * FROM %2$s
-        """;
     var _ =
         cluster.ask(
-            LEADER, script.formatted(work.table(), work.twin(), work.chunks(), work.chunkRows()));
+            LEADER,
+            """
+            CREATE TABLE IF NOT EXISTS %2$s AS
+              SELECT n, n %% 100 AS device, hashint4(n) & 65535 AS trace, hashint8(n) / 7::float8 AS noise,
+                left(md5(n::text), 8) AS note
+              FROM generate_series(0, %3$d * %4$d - 1) n;
+            CREATE UNIQUE INDEX IF NOT EXISTS %2$s_key ON %2$s (device, n);
+            CREATE TABLE %1$s (LIKE %2$s, PRIMARY KEY (device, n));
+            SELECT create_hypertable('%1$s', by_range('n', %4$d), create_default_indexes => false);
+            CREATE INDEX ON %1$s (trace);
+            ALTER TABLE %1$s SET (timescaledb.compress, timescaledb.compress_segmentby = 'device');
+            INSERT INTO %1$s SELECT * FROM %2$s
+            """
+                .formatted(work.table(), work.twin(), work.chunks(), work.chunkRows()));
     var _ =
         cluster.ask(LEADER, "SELECT compress_chunk(c) FROM show_chunks('" + work.table() + "') c");
   }
