@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -51,7 +52,15 @@ class SpreadScansIT {
 
   @BeforeAll
   static void load() throws SQLException {
-    CLUSTER.startAll(name -> CLUSTER.join(name, OrreryCluster.NAMES));
+    // A leader with many processors would compute the few portions of small tables in one round.
+    Map<String, String> processors = Map.of("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=3");
+    CLUSTER.startAll(
+        name ->
+            CLUSTER.start(
+                name,
+                CLUSTER.home().resolve(name),
+                processors,
+                CLUSTER.options(name, OrreryCluster.NAMES)));
     for (SqlFile.Question statement : SqlFile.read("cluster/spread_tables.sql")) {
       var _ = CLUSTER.ask("a", statement.sql());
     }

@@ -377,6 +377,11 @@ public final class Grouping {
     }
   }
 
+  /** Whether all keys can be looked up. Those that another node has sent cannot. */
+  boolean isWhole() {
+    return table == null || table.count() == groupCount();
+  }
+
   int keyCount() {
     return keyIndexes.size();
   }
@@ -478,7 +483,7 @@ public final class Grouping {
    * @param numbers takes the number that each of their groups has here
    */
   private void addKeys(KeyTable target, List<KeyTable> parts, boolean isLast, List<int[]> numbers) {
-    Invariant.check(target.count() == groupCount(), "groups are merged into a whole table");
+    Invariant.check(isWhole(), "groups are merged into a whole table");
     ensureRows(Batch.ROWS_MAX);
     var all = new ArrayList<>(parts);
     all.add(target);

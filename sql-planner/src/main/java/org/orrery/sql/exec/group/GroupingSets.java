@@ -156,9 +156,9 @@ public final class GroupingSets {
     }
   }
 
-  /** Whether all groups are in memory, and take no more of it with further rows. */
-  public boolean hasSteadyStates() {
-    return !grows() && !overflows();
+  /** Whether these sets can {@link #absorb} others without files or ever larger states. */
+  public boolean mayAbsorb() {
+    return !grows() && !overflows() && Each.all(direct, Grouping::isWhole);
   }
 
   /** Takes the groups of other sets, which are freed. More may be merged afterwards. */

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
@@ -364,11 +365,13 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
    * Merges the parts of many threads in pairs. The first part stays, so no other may be the result.
    */
   private List<GroupingSets> fewer(List<GroupingSets> parts, GroupingSets result) {
-    return parts.indexOf(result) <= 0
-            && !hasDistinct
-            && Each.all(parts, GroupingSets::hasSteadyStates)
-        ? PairMerges.of(parts, factory.context(), GroupingSets::groupCount, GroupingSets::absorb)
-        : parts;
+    if (hasDistinct || parts.indexOf(result) > 0) {
+      return parts;
+    }
+    List<GroupingSets> own = parts.stream().takeWhile(GroupingSets::mayAbsorb).toList();
+    List<GroupingSets> merged =
+        PairMerges.of(own, factory.context(), GroupingSets::groupCount, GroupingSets::absorb);
+    return Stream.concat(merged.stream(), parts.stream().skip(own.size())).toList();
   }
 
   @Override

@@ -143,7 +143,9 @@ public final class WindowOperator implements Operator {
 
   @Override
   public void close() {
-    slices.close();
+    if (!isHelper) {
+      slices.close();
+    }
     var _ = endSlice();
   }
 }
