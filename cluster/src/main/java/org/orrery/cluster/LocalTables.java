@@ -466,14 +466,22 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
+  public boolean takeDiskWait() {
+    return files.takeDiskWait();
+  }
+
+  @Override
   public void prepare(
-      ScanRequest request, Split split, boolean readsBlocks, BooleanSupplier isStillWanted) {
+      ScanRequest request, Split split, Outlook outlook, BooleanSupplier isStillWanted) {
     Chunk chunk = written(split.chunk().chunkId());
-    if (chunk != null && ChunkScan.isAway(chunk.version())) {
+    if (chunk != null && ChunkScan.hasSlowSegment(chunk.version(), outlook)) {
       scouts.send(
           () -> {
             if (isStillWanted.getAsBoolean()) {
-              ChunkScan.prepare(chunk.version(), request.in(split.chunk()), readsBlocks);
+              ChunkScan.prepare(chunk.version(), request.in(split.chunk()), outlook);
+              if (files.takeDiskWait()) {
+                outlook.onDiskWait().run();
+              }
             }
           });
     }

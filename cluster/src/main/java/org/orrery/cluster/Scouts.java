@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Threads that open chunks on other nodes before scans get to them. They mostly wait for these
- * nodes, and no scan depends on them. Safe for all threads.
+ * Threads that open chunks before scans get to them. They mostly wait for other nodes or for the
+ * disk, and no scan depends on them. Safe for all threads.
  */
 final class Scouts {
   private static final Logger LOG = LoggerFactory.getLogger(Scouts.class);

@@ -556,6 +556,11 @@ public final class KeptFiles implements FileStore {
   }
 
   @Override
+  public boolean takeDiskWait() {
+    return disk.takeDiskWait();
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return disk.freeBytes();
   }

@@ -175,6 +175,11 @@ final class ReplicatedFiles implements FileStore {
   }
 
   @Override
+  public boolean takeDiskWait() {
+    return local.takeDiskWait();
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return Math.min(local.freeBytes(), agreement.room().scaledBytes());
   }

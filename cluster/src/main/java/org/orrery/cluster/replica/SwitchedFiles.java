@@ -209,6 +209,11 @@ public final class SwitchedFiles implements FileStore {
   }
 
   @Override
+  public boolean takeDiskWait() {
+    return current.takeDiskWait();
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return current.freeBytes();
   }

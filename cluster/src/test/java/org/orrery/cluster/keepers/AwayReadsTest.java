@@ -21,6 +21,7 @@ import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.cluster.keepers.KeeperMessages.Span;
 import org.orrery.data.LongVector;
 import org.orrery.storage.segment.BlockDecoder;
+import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SegmentReader;
 
 /** How often, and for how many bytes, a reader of a segment that is away asks its keeper. */
@@ -121,7 +122,7 @@ class AwayReadsTest {
     AwayReads reads = reads(ROOMY_BYTES);
     try (SegmentReader segment = open(reads)) {
       int[] blocks = IntStream.range(0, 20).map(i -> 30 * i).toArray();
-      segment.expect(new int[] {0, 1}, blocks, /* areSure= */ true);
+      segment.expect(new int[] {0, 1}, blocks, Expectation.SURE);
       read(segment, 2, Arrays.stream(blocks));
     }
     assertThat(reads.count()).isEqualTo(2);

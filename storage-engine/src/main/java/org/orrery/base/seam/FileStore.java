@@ -84,6 +84,11 @@ public interface FileStore {
     return 0;
   }
 
+  /** Whether a read of this thread has waited long for this node's disk since it last asked. */
+  default boolean takeDiskWait() {
+    return false;
+  }
+
   /** Bytes that may still be written to the volume. */
   long freeBytes() throws IOException;
 

@@ -54,15 +54,28 @@ public interface TableAccess extends ChunkLookup {
     return 0;
   }
 
+  /** Whether a read of this thread has waited long for this node's disk since it last asked. */
+  default boolean takeDiskWait() {
+    return false;
+  }
+
   /**
-   * Says that a split will soon be opened. What only other nodes have of it is then fetched in the
-   * background. Never waits or fails.
+   * What a scan has learnt of its first splits.
    *
    * @param readsBlocks false if statistics may be enough
+   * @param isDiskSlow whether this node's own segments are worth preparing too
+   * @param onDiskWait is run by a thread whose preparing has waited for the disk
+   */
+  record Outlook(boolean readsBlocks, boolean isDiskSlow, Runnable onDiskWait) {}
+
+  /**
+   * Says that a split will soon be opened. What is slow to read of it is then fetched in the
+   * background. Never waits or fails.
+   *
    * @param isStillWanted is asked on another thread
    */
   default void prepare(
-      ScanRequest request, Split split, boolean readsBlocks, BooleanSupplier isStillWanted) {}
+      ScanRequest request, Split split, Outlook outlook, BooleanSupplier isStillWanted) {}
 
   /**
    * Opens the splits of one scan that has {@link ScanRequest#firstOf}, in any thread. A split may

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import org.orrery.base.seam.AwayBytes.Range;
 import org.orrery.data.LongVector;
 import org.orrery.storage.codec.BlockLimits;
 import org.orrery.storage.codec.ColumnDecoder;
@@ -165,6 +166,13 @@ final class BlockDirectory {
       watch.accept(STATISTICS_BYTES * blocksOf(page));
     }
     return known;
+  }
+
+  /** Where a block is in the file, with its padding. */
+  Range rangeOf(int column, int block) {
+    ColumnStatistics page = statistics(column, block / SegmentFormat.PAGE_BLOCKS_MAX);
+    int entry = block % SegmentFormat.PAGE_BLOCKS_MAX;
+    return new Range(page.offset(entry), SegmentFormat.padded(page.length(entry)));
   }
 
   private int blocksOf(int page) {

@@ -1,7 +1,5 @@
 package org.orrery.storage.segment;
 
-import static org.orrery.storage.segment.SegmentFormat.PAGE_BLOCKS_MAX;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,14 +73,14 @@ final class BlocksAhead {
   }
 
   /** See {@link SegmentReader#expect}. */
-  void expect(AwayBytes file, int[] wanted, int[] blocks, boolean areSure) {
-    long bytesMax = areSure ? STRETCHES_BYTES_MAX : FIRST_BYTES_MAX;
+  void expect(AwayBytes file, int[] wanted, int[] blocks, Expectation expectation) {
+    long bytesMax = expectation == Expectation.SURE ? STRETCHES_BYTES_MAX : FIRST_BYTES_MAX;
     var ranges = new ArrayList<Range>();
     long bytes = 0;
     int count = 0;
     for (; count < blocks.length && bytes < bytesMax; count++) {
       for (int i = 0; i < wanted.length && bytes < bytesMax; i++) {
-        bytes += guess(rangeOf(wanted[i], blocks[count]), ranges);
+        bytes += guess(directory.rangeOf(wanted[i], blocks[count]), ranges);
       }
     }
     if (count > 1 && count < blocks.length && blocks[count] - blocks[0] <= NEAR_BLOCKS * count) {
@@ -125,7 +123,7 @@ final class BlocksAhead {
     if (columns[index].position != position) {
       return false;
     }
-    Range range = rangeOf(index, block);
+    Range range = directory.rangeOf(index, block);
     return !file.areAtHand(range.offset(), range.count());
   }
 
@@ -142,7 +140,7 @@ final class BlocksAhead {
     } else {
       // What earlier readers have earned says nothing about this one.
       column.credit = 0;
-      long _ = guess(rangeOf(index, block), ranges);
+      long _ = guess(directory.rangeOf(index, block), ranges);
     }
   }
 
@@ -157,7 +155,7 @@ final class BlocksAhead {
       if (next != from && bytes >= Math.min(credit, bytesMax)) {
         break;
       }
-      Range range = rangeOf(index, next);
+      Range range = directory.rangeOf(index, next);
       long _ = guess(range, ranges);
       bytes += range.count();
     }
@@ -174,11 +172,5 @@ final class BlocksAhead {
     }
     ranges.add(block);
     return block.count();
-  }
-
-  private Range rangeOf(int column, int block) {
-    ColumnStatistics page = directory.statistics(column, block / PAGE_BLOCKS_MAX);
-    int entry = block % PAGE_BLOCKS_MAX;
-    return new Range(page.offset(entry), SegmentFormat.padded(page.length(entry)));
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -32,6 +33,8 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
 
   /** The unit that is read and cached from a file whose blocks are read again. */
   private static final int PAGE_BYTES = 1 << 16;
+
+  private static final int WARMED_PAGES_MAX = 16;
 
   private final StoredFile file;
   private final long size;
@@ -101,6 +104,23 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
     if (away != null) {
       away.expect(ranges);
     }
+  }
+
+  /** Has the operating system cache the pages in which the first of some ranges begin. Waits. */
+  void warm(Stream<Range> ranges) {
+    if (isHeld()) {
+      return;
+    }
+    AtomicReferenceArray<byte @Nullable []> kept = pages;
+    var bytes = new byte[PAGE_BYTES];
+    ranges
+        .filter(range -> range.offset() >= 0 && range.offset() < size)
+        .mapToInt(range -> (int) (range.offset() / PAGE_BYTES))
+        .distinct()
+        .limit(WARMED_PAGES_MAX)
+        .filter(page -> page >= kept.length() || kept.get(page) == null)
+        .mapToLong(page -> (long) page * PAGE_BYTES)
+        .forEach(start -> read(start, bytes, 0, (int) Math.min(PAGE_BYTES, size - start)));
   }
 
   /** Some bytes, in the heap. */

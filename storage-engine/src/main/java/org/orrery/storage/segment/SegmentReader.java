@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -227,12 +228,20 @@ public final class SegmentReader implements AutoCloseable {
     return source.away() != null;
   }
 
-  /** A reader will, or only may, begin with some ascending blocks of some columns. */
-  public void expect(int[] columns, int[] blocks, boolean areSure) {
+  /** A reader is going to begin with some ascending blocks of some columns. */
+  public void expect(int[] columns, int[] blocks, Expectation expectation) {
     AwayBytes away = source.away();
     try {
       if (away != null) {
-        ahead().expect(away, columns, blocks, areSure);
+        ahead().expect(away, columns, blocks, expectation);
+      } else if (expectation == Expectation.SCOUTED) {
+        source.warm(
+            Arrays.stream(blocks)
+                .boxed()
+                .flatMap(
+                    block ->
+                        Arrays.stream(columns)
+                            .mapToObj(column -> contents.directory().rangeOf(column, block))));
       }
     } catch (OrreryException e) {
       throw named(e);

@@ -9,8 +9,8 @@ import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
 
 /**
- * Has a scan's next splits prepared, for as long as bytes are being fetched from other nodes. Else
- * it would wait for a few round trips in each chunk. Safe for all threads.
+ * Has a scan's next splits prepared, for as long as reads wait for other nodes or for the disk.
+ * Else it would wait a few times in each chunk, one after the other. Safe for all threads.
  */
 public final class SplitsAhead {
   /** So many splits are prepared at first: a LIMIT may soon end the scan. */
@@ -36,6 +36,9 @@ public final class SplitsAhead {
   private final AtomicInteger taken = new AtomicInteger();
   private volatile boolean readsBlocks;
 
+  /** Whether the scan or its scouts have, since splits were last prepared. */
+  private volatile boolean hasWaitedForDisk;
+
   /**
    * For a scan that has read nothing yet, and takes its splits in about this order.
    *
@@ -48,6 +51,8 @@ public final class SplitsAhead {
     this.ordered = ordered;
     this.isWanted = isWanted;
     this.readsBefore = access.awayReads();
+    // An earlier statement may have waited.
+    boolean _ = access.takeDiskWait();
   }
 
   /** Statistics are not enough for the scan. */
@@ -61,17 +66,23 @@ public final class SplitsAhead {
   public synchronized void tookOne() {
     int count = taken.incrementAndGet();
     long reads = access.awayReads();
-    if (reads == readsBefore || end - count > reach / 4) {
+    if (access.takeDiskWait()) {
+      hasWaitedForDisk = true;
+    }
+    if ((reads == readsBefore && !hasWaitedForDisk) || end - count > reach / 4) {
       return;
     }
+    var outlook =
+        new TableAccess.Outlook(readsBlocks, hasWaitedForDisk, () -> hasWaitedForDisk = true);
     readsBefore = reads;
+    hasWaitedForDisk = false;
     int from = Math.max(end, count);
     end = Math.min(ordered.size(), count + reach);
     reach = Math.min(2 * reach, REACH_MAX);
     for (int i = from; i < end; i++) {
       int index = i;
       if (isWanted.test(ordered.get(index))) {
-        access.prepare(request, ordered.get(index), readsBlocks, () -> index >= taken.get());
+        access.prepare(request, ordered.get(index), outlook, () -> index >= taken.get());
       }
     }
   }

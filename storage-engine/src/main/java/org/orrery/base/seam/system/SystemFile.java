@@ -155,7 +155,10 @@ final class SystemFile implements StoredFile {
     }
     while (target.hasRemaining()) {
       int before = target.position();
-      if (count(channel.read(target, offset + before - start)) < 0) {
+      long beginNanos = System.nanoTime();
+      int count = count(channel.read(target, offset + before - start));
+      DiskWaits.note(System.nanoTime() - beginNanos);
+      if (count < 0) {
         return before == start ? -1 : before - start;
       }
     }

@@ -269,6 +269,11 @@ public final class SystemFileStore implements FileStore {
   }
 
   @Override
+  public boolean takeDiskWait() {
+    return DiskWaits.take();
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return volume().getUsableSpace();
   }

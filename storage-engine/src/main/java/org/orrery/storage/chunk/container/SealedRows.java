@@ -12,6 +12,7 @@ import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SegmentMeta;
 
 /**
@@ -98,12 +99,8 @@ public interface SealedRows {
     /** As {@link SealedRows#isAway}, and cheaper. */
     boolean isAway();
 
-    /**
-     * Has the first of some blocks fetched from another node, for the columns that the file has.
-     *
-     * @param areSure false if a filter or a LIMIT may leave them unread; fewer are fetched then
-     */
-    void expect(List<ColumnSchema> columns, IntStream ascendingBlocks, boolean areSure);
+    /** Has the first of some blocks fetched, for the columns that the file has. */
+    void expect(List<ColumnSchema> columns, IntStream ascendingBlocks, Expectation expectation);
 
     /** Lets {@link #read} and {@link #copy} leave long strings in the file. */
     void leaveUnread(UnreadValues values);

@@ -30,6 +30,7 @@ import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.BlockStats;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DerivedBlocks;
+import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.LaterReads;
 import org.orrery.storage.segment.SegmentFormat;
 import org.orrery.storage.segment.SegmentHandle;
@@ -45,11 +46,6 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
 
   /** A file that goes away during its repair is then read from a keeper, whose copy may be bad. */
   private static final int REPAIR_ATTEMPTS = 3;
-
-  /** So many blocks are looked at when a reader says what it may read, and what it will read. */
-  private static final int GUESSED_BLOCKS_MAX = 64;
-
-  private static final int SURE_BLOCKS_MAX = 1024;
 
   private final SegmentFiles files;
   private final SegmentIndexes indexes;
@@ -303,22 +299,22 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     }
 
     @Override
-    public void expect(List<ColumnSchema> columns, IntStream ascendingBlocks, boolean areSure) {
+    public void expect(
+        List<ColumnSchema> columns, IntStream ascendingBlocks, Expectation expectation) {
       int[] indexes =
           columns.stream()
               .mapToInt(column -> segment.columnIndex(column.columnId()))
               .filter(index -> index >= 0)
               .toArray();
-      int[] blocks =
-          ascendingBlocks.limit(areSure ? SURE_BLOCKS_MAX : GUESSED_BLOCKS_MAX).toArray();
+      int[] blocks = ascendingBlocks.limit(expectation.blocksMax()).toArray();
       try {
-        segment.expect(indexes, blocks, areSure);
+        segment.expect(indexes, blocks, expectation);
       } catch (OrreryException e) {
         boolean _ =
             afterRepair(
                 e,
                 () -> {
-                  segment.expect(indexes, blocks, areSure);
+                  segment.expect(indexes, blocks, expectation);
                   return true;
                 });
       }

@@ -28,6 +28,7 @@ import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.kernel.SortKernels;
+import org.orrery.storage.segment.Expectation;
 
 /**
  * Looks for keys in a segment, a whole batch at a time: blocks are passed over by the bounds of the
@@ -217,7 +218,7 @@ final class SegmentKeys implements AutoCloseable {
     SortKernels.sort(visits, visitCount);
     if (visitCount > 0 && reader != null && reader.isAway()) {
       IntStream blocks = IntStream.range(0, visitCount).map(this::blockOf).distinct();
-      reader.expect(List.of(columns), blocks, /* areSure= */ true);
+      reader.expect(List.of(columns), blocks, Expectation.SURE);
     }
     BlockKeys hashed = null;
     for (int at = 0; at < visitCount; ) {

@@ -12,6 +12,7 @@ import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.api.Snapshot;
+import org.orrery.storage.api.TableAccess.Outlook;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.BetterRows;
 import org.orrery.storage.chunk.container.ChunkVersion;
@@ -28,6 +29,7 @@ import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.mvcc.StagedDeletes;
 import org.orrery.storage.mvcc.StagedRows;
+import org.orrery.storage.segment.Expectation;
 import org.roaringbitmap.RoaringBitmap;
 
 /** Opens cursors over a {@link ChunkVersion}. */
@@ -121,18 +123,20 @@ public final class ChunkScan {
     }
   }
 
-  /** Whether only other nodes have one of a version's segments. */
-  public static boolean isAway(ChunkVersion version) {
-    return Arrays.stream(version.segments()).anyMatch(segment -> segment.rows().isAway());
+  /** Whether {@link #prepare} has anything to do. */
+  public static boolean hasSlowSegment(ChunkVersion version, Outlook outlook) {
+    return Arrays.stream(version.segments()).anyMatch(segment -> isSlow(segment, outlook));
+  }
+
+  private static boolean isSlow(SegmentView segment, Outlook outlook) {
+    return outlook.isDiskSlow() || segment.rows().isAway();
   }
 
   /**
-   * Opens the segments that are away and searches their indexes, as a scan soon will. The request's
-   * snapshot need not be in use any more.
-   *
-   * @param readsBlocks false if statistics may be enough for the rows that no index has found
+   * Opens the segments that are slow to read, searches their indexes and fetches their first
+   * blocks, as a scan soon will. The request's snapshot need not be in use any more.
    */
-  public static void prepare(ChunkVersion version, ScanRequest request, boolean readsBlocks) {
+  public static void prepare(ChunkVersion version, ScanRequest request, Outlook outlook) {
     // First rows are mostly known without indexes and blocks.
     boolean isWhole = request.firstOf() == null;
     RowLookup lookup = isWhole ? RowLookup.of(request) : null;
@@ -140,13 +144,14 @@ public final class ChunkScan {
       lookup.follow(version);
     }
     for (SegmentView segment : version.segments()) {
-      try (SealedRows.Reader reader = segment.rows().isAway() ? segment.rows().open() : null) {
+      try (SealedRows.Reader reader = isSlow(segment, outlook) ? segment.rows().open() : null) {
         if (reader != null && isWhole) {
           long first = RowIds.sealed(segment.file().container(), 0);
           WantedRows found = lookup == null ? null : lookup.in(segment.rows(), reader, first);
-          if (readsBlocks || found != null) {
-            new SegmentSource(segment, reader, Long.MAX_VALUE, request, null, found)
-                .expect(ChunkCursor.columnsOf(request), 0);
+          if (outlook.readsBlocks() || found != null) {
+            var source = new SegmentSource(segment, reader, Long.MAX_VALUE, request, null, found);
+            reader.expect(
+                List.of(ChunkCursor.columnsOf(request)), source.candidates(0), Expectation.SCOUTED);
           }
         }
       }

@@ -15,6 +15,7 @@ import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
+import org.orrery.storage.segment.Expectation;
 
 /**
  * Few or scattered rows of a segment that a lookup has found and the snapshot sees, gathered into
@@ -106,7 +107,7 @@ final class FoundRowsSource extends BlockSource {
     if (reader.isAway()) {
       IntStream rest = Arrays.stream(rows, block * Batch.ROWS_MAX, rows.length);
       reader.expect(
-          List.of(columns), rest.map(row -> row / Batch.ROWS_MAX).distinct(), /* areSure= */ false);
+          List.of(columns), rest.map(row -> row / Batch.ROWS_MAX).distinct(), Expectation.LIKELY);
     }
   }
 

@@ -27,6 +27,7 @@ import org.orrery.storage.kernel.RadixSort;
 import org.orrery.storage.kernel.SortKernels;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.mvcc.StagedRows;
+import org.orrery.storage.segment.Expectation;
 
 /**
  * Reads rows of one {@link ChunkVersion} by their ids, whatever a snapshot sees. It decodes each
@@ -195,7 +196,7 @@ public final class RowFetch implements AutoCloseable {
           Arrays.stream(order, from, order.length)
               .takeWhile(each -> ids[each] >= first && ids[each] < end)
               .map(each -> RowIds.ordinal(ids[each]) / Batch.ROWS_MAX);
-      reader.expect(columns, blocks.distinct(), /* areSure= */ true);
+      reader.expect(columns, blocks.distinct(), Expectation.SURE);
     }
   }
 

@@ -28,6 +28,7 @@ import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SortColumn;
 
 /** Rows of a segment; skips blocks by their statistics. */
@@ -251,17 +252,17 @@ class SegmentSource extends BlockSource {
   @Override
   void expect(ColumnSchema[] columns, int block) {
     if (reader.isAway()) {
-      WantedRows found = wantedAgain();
-      IntUnaryOperator next =
-          from -> found == null ? nextUnpruned(from) : found.nextBlock(from, blockCount());
-      reader.expect(
-          List.of(columns),
-          IntStream.iterate(
-              next.applyAsInt(block),
-              each -> each < blockCount(),
-              each -> next.applyAsInt(each + 1)),
-          /* areSure= */ false);
+      reader.expect(List.of(columns), candidates(block), Expectation.LIKELY);
     }
+  }
+
+  /** The blocks from one on that may have a wanted row. */
+  IntStream candidates(int first) {
+    WantedRows found = wantedAgain();
+    IntUnaryOperator next =
+        from -> found == null ? nextUnpruned(from) : found.nextBlock(from, blockCount());
+    return IntStream.iterate(
+        next.applyAsInt(first), block -> block < blockCount(), block -> next.applyAsInt(block + 1));
   }
 
   @Override

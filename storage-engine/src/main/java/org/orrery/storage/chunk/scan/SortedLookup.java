@@ -13,6 +13,7 @@ import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.hot.VersionRuns;
+import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SortColumn;
 
 /**
@@ -47,7 +48,7 @@ final class SortedLookup {
       return null;
     }
     if (reader.isAway()) {
-      reader.expect(wanted.columns(), Arrays.stream(blocks), /* areSure= */ true);
+      reader.expect(wanted.columns(), Arrays.stream(blocks), Expectation.SURE);
     }
     var found = new int[1];
     int count = 0;
