@@ -477,13 +477,12 @@ final class LocalTables implements TableAccess {
     if (chunk != null && ChunkScan.hasSlowSegment(chunk.version(), outlook)) {
       scouts.send(
           () -> {
-            if (isStillWanted.getAsBoolean()) {
-              ChunkScan.prepare(chunk.version(), request.in(split.chunk()), outlook);
-              if (files.takeDiskWait()) {
-                outlook.onDiskWait().run();
-              }
+            ChunkScan.prepare(chunk.version(), request.in(split.chunk()), outlook);
+            if (files.takeDiskWait()) {
+              outlook.onDiskWait().run();
             }
-          });
+          },
+          isStillWanted);
     }
   }
 

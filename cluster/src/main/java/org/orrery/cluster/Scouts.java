@@ -5,8 +5,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
+import org.orrery.base.seam.ReadWaits;
 import org.orrery.base.seam.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +29,7 @@ final class Scouts {
   private static final long IDLE_SECONDS = 2;
 
   private final Scheduler scheduler;
-  private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
+  private final BlockingQueue<Errand> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
   private final Semaphore threads = new Semaphore(THREADS_MAX);
   private final AtomicInteger idleCount = new AtomicInteger();
 
@@ -34,8 +37,12 @@ final class Scouts {
     this.scheduler = scheduler;
   }
 
-  /** Has an errand run soon, unless too many wait. */
-  void send(Runnable errand) {
+  /**
+   * Has work done soon, unless too much waits. Work that is not wanted any more stops waiting for
+   * other nodes: it may hold a lock that its scan needs, and only the scan can be cancelled.
+   */
+  void send(Runnable work, BooleanSupplier isStillWanted) {
+    var errand = new Errand(work, isStillWanted);
     if (waiting.offer(errand) && waiting.size() > idleCount.get() && threads.tryAcquire()) {
       var _ = scheduler.spawn("scout", this::work);
     }
@@ -43,8 +50,8 @@ final class Scouts {
 
   private void work() {
     try {
-      for (Runnable errand = next(); errand != null; errand = next()) {
-        attempt(errand);
+      for (Errand errand = next(); errand != null; errand = next()) {
+        errand.attempt();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -53,16 +60,32 @@ final class Scouts {
     }
   }
 
-  private static void attempt(Runnable errand) {
-    try {
-      errand.run();
-    } catch (OrreryException e) {
-      // The scan meets the same error, if it gets that far.
-      LOG.debug("scout.failed", e);
+  private record Errand(Runnable work, BooleanSupplier isStillWanted) {
+    void attempt() {
+      try {
+        if (isStillWanted.getAsBoolean()) {
+          boolean _ =
+              ReadWaits.cancellable(
+                  this::requireWanted,
+                  () -> {
+                    work.run();
+                    return true;
+                  });
+        }
+      } catch (OrreryException e) {
+        // The scan meets any fault itself, if it gets that far.
+        LOG.debug("scout.failed", e);
+      }
+    }
+
+    private void requireWanted() {
+      if (!isStillWanted.getAsBoolean()) {
+        throw OrreryException.of(SqlState.QUERY_CANCELED, "the scan has got to the chunk");
+      }
     }
   }
 
-  private @Nullable Runnable next() throws InterruptedException {
+  private @Nullable Errand next() throws InterruptedException {
     idleCount.incrementAndGet();
     try {
       return waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);

@@ -307,8 +307,9 @@ public final class ScanSplits implements SharedWork {
 
   /** The only reader there is has decoded a block of a column; readers who help may say so too. */
   void hasLoaded() {
-    if (ahead != null) {
-      ahead.readsBlocks();
+    SplitsAhead known = ahead;
+    if (known != null) {
+      known.readsBlocks();
     }
     if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
       askForHelp();
