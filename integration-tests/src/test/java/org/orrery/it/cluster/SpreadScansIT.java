@@ -52,8 +52,8 @@ class SpreadScansIT {
 
   @BeforeAll
   static void load() throws SQLException {
-    // A leader with many processors would compute the few portions of small tables in one round.
-    Map<String, String> processors = Map.of("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=3");
+    // With more processors the leader begins all chunks or portions of these small tables at once.
+    Map<String, String> processors = Map.of("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=2");
     CLUSTER.startAll(
         name ->
             CLUSTER.start(
