@@ -3,6 +3,7 @@ package org.orrery.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintWriter;
+import java.util.Locale;
 import java.util.Map;
 import org.orrery.base.error.OrreryException;
 import org.orrery.server.command.CheckCommand;
@@ -21,6 +22,8 @@ public final class Main {
 
   /** Runs a command and ends the process with its exit code. */
   public static void main(String[] arguments) {
+    // Numbers in the log, in messages and in generated SQL must not follow the machine's language.
+    Locale.setDefault(Locale.ROOT);
     // Repeating the handshake costs a client little and the server much. Java asks at the first
     // one.
     System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
