@@ -48,6 +48,10 @@ public final class FakeTables extends TablesDouble {
   public final AtomicInteger closed = new AtomicInteger();
   public final AtomicInteger blocksRead = new AtomicInteger();
   public final AtomicInteger columnsDecoded = new AtomicInteger();
+
+  /** Runs for each block that a cursor moves to. */
+  public Runnable onBlock = () -> {};
+
   public final List<String> written = new ArrayList<>();
 
   /**
@@ -138,7 +142,7 @@ public final class FakeTables extends TablesDouble {
 
   private final class Cursor implements ScanCursor {
     private final int[] columns;
-    private final List<Block> blocks;
+    private List<Block> blocks;
     private int next;
     private Block block;
     private boolean isClosed;
@@ -156,7 +160,19 @@ public final class FakeTables extends TablesDouble {
       }
       block = blocks.get(next++);
       blocksRead.incrementAndGet();
+      onBlock.run();
       return true;
+    }
+
+    @Override
+    public @Nullable ScanCursor split(int kept) {
+      if (next + kept >= blocks.size()) {
+        return null;
+      }
+      opened.incrementAndGet();
+      var later = new Cursor(columns, blocks.subList(next + kept, blocks.size()));
+      blocks = blocks.subList(0, next + kept);
+      return later;
     }
 
     @Override

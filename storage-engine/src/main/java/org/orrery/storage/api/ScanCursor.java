@@ -89,6 +89,16 @@ public interface ScanCursor extends RowFacts, AutoCloseable {
   }
 
   /**
+   * Keeps so many blocks behind the present one, and gives all later ones to a new cursor. Only for
+   * a cursor that no other has joined; none can afterwards.
+   *
+   * @return null if there are no later blocks, or this cursor has to keep them
+   */
+  default @Nullable ScanCursor split(int blocks) {
+    return null;
+  }
+
+  /**
    * Takes the sealed blocks that no reader has begun away from this cursor and the cursors that
    * have joined it. Any thread; null when the cursor keeps all blocks.
    */

@@ -178,11 +178,6 @@ public record ScanRequest(
     return own.isEmpty() ? this : inOneOf(own);
   }
 
-  /** This request for all rows. */
-  public ScanRequest whole() {
-    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, lookups, null);
-  }
-
   /** This request where the first rows of each key are enough. */
   public ScanRequest with(FirstOf first) {
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, lookups, first);

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.fuzz.Draws;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.data.Batch;
 import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
@@ -150,6 +152,43 @@ class HeldScanTest {
       }
       assertSame(times, all);
     }
+  }
+
+  @Test
+  void splitCursorsGiveAllRowsInTheirOrder() {
+    Draws.repeat(
+        20,
+        draws -> {
+          long low = draws.between(0, 120_000);
+          var range = new ScanRequest.ColumnRange(0, low, low + draws.between(0, 160_000));
+          ScanRequest request = Tables.request(new Snapshot(draws.between(10, 45), 0), range);
+          ScanCursor rest = shard.chunk.cursor(request);
+          List<Long> times = times(rest, draws.between(0, 40));
+          while (rest != null) {
+            int blocks = draws.between(0, 40);
+            ScanCursor stretch = rest;
+            rest = stretch.split(blocks);
+            List<Long> own = times(stretch);
+            assertThat(own.size()).isLessThanOrEqualTo(blocks * Batch.ROWS_MAX);
+            times.addAll(own);
+          }
+          assertThat(times).isEqualTo(times(shard.chunk.cursor(request)));
+        });
+  }
+
+  @Test
+  void aCursorThatIsSplitAfterAMergeLosesNoRow() {
+    ScanRequest request = Tables.request(NOW);
+    List<Long> all = times(shard.chunk.cursor(request));
+    ScanCursor cursor = shard.chunk.cursor(request);
+    shard.horizon.advance(50);
+    assertThat(shard.compactFully(CompactionLimits.DEFAULT, 100)).isTrue();
+
+    ScanCursor rest = cursor.split(3);
+    List<Long> times = times(cursor);
+    times.addAll(times(rest));
+
+    assertThat(times).isEqualTo(all);
   }
 
   @Test

@@ -113,4 +113,28 @@ class SharedScanTest {
       assertThat(readTogether(request, random)).hasSize(300).doesNotHaveDuplicates();
     }
   }
+
+  @Test
+  void cursorsThatAreSplitOffGiveWhatAnIndexHasFound() {
+    ScanRequest request = Tables.request(NOW, new ColumnRange(2, SEALED - 200.0, SEALED + 99.0));
+    List<Long> times = new ArrayList<>();
+    int cursorCount = 0;
+    for (ScanCursor rest = shard.chunk.cursor(request); rest != null; cursorCount++) {
+      try (ScanCursor stretch = rest) {
+        rest = stretch.split(1);
+        while (stretch.next()) {
+          read(stretch, times);
+        }
+      }
+    }
+
+    List<Long> expected = new ArrayList<>();
+    try (ScanCursor whole = shard.chunk.cursor(request)) {
+      while (whole.next()) {
+        read(whole, expected);
+      }
+    }
+    assertThat(cursorCount).isGreaterThan(1);
+    assertThat(times).hasSize(300).isEqualTo(expected);
+  }
 }

@@ -217,6 +217,9 @@ public final class OperatorFactory implements Portioning.Factory {
     if (SpreadScanOperator.suits(plan, this)) {
       return new SpreadScanOperator(plan, this);
     }
+    if (ReadAhead.suits(plan, this)) {
+      return new ReadAhead(plan, this);
+    }
     if (SteadyResults.maySuit(plan) && !context.isParallelSafe()) {
       steady = steady == null ? new SteadyResults(this) : steady;
       Operator kept = steady.start(plan);
@@ -501,7 +504,9 @@ public final class OperatorFactory implements Portioning.Factory {
   private Operator scan(PhysicalPlan.TableScan scan) {
     RepeatedRanges kept = ranges(scan);
     Operator rows = kept == null ? null : kept.start();
-    return rows != null ? rows : ReadAheadScan.of(scan, this);
+    return rows != null
+        ? rows
+        : new TableScanOperator(scan, this, TableScanOperator.splits(scan, this));
   }
 
   /** Whether {@link #create} finds the rows of a chain over a scan in memory, and they are few. */

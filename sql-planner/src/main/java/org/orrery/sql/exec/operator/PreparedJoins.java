@@ -105,6 +105,11 @@ final class PreparedJoins implements AutoCloseable {
     keepingRight.forEach(joins::hold);
   }
 
+  /** Whether a join gives right rows after all left ones. */
+  boolean keepRight() {
+    return !keepingRight.isEmpty();
+  }
+
   boolean hasFreshJoin() {
     return hasFreshJoin;
   }

@@ -22,13 +22,13 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.portion.PortionRows;
 import org.orrery.sql.exec.portion.PortionSource;
 import org.orrery.sql.exec.portion.SharedPortions;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.KeyTuples;
+import org.orrery.sql.exec.scan.PartRows;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.SharedScans;
@@ -234,6 +234,11 @@ final class SharedInput implements PortionSource, SpreadInput {
     return unbegunWork() instanceof ScanSplits splits ? splits : null;
   }
 
+  /** The {@link #splits} if the rows of any part of them need no other part; else null. */
+  @Nullable ScanSplits separableSplits() {
+    return joins.keepRight() ? null : splits();
+  }
+
   @Override
   public @Nullable SharedWork unbegunWork() {
     return joins.hasBegun() ? null : top.work;
@@ -344,7 +349,7 @@ final class SharedInput implements PortionSource, SpreadInput {
         ScanSplits splits =
             factory.splits(KeyTuples.asked(scan, filters, factory.context()), ranges, bound);
         yield new Chain(
-            () -> new TableScanOperator(scan, factory, PortionRows.partOf(splits), filters),
+            () -> new TableScanOperator(scan, factory, PartRows.partOf(splits), filters),
             Pipelines.hasSafeFilter(scan, this::isSafe) ? splits : null);
       }
       case PhysicalPlan.SystemScan scan ->

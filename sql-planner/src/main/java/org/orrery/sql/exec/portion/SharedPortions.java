@@ -19,6 +19,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeyFilterOperator;
+import org.orrery.sql.exec.scan.PartRows;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.Portion;
 import org.orrery.sql.exec.scan.ScanSplits;
@@ -157,7 +158,7 @@ public final class SharedPortions implements SharedWork {
     PortionSource all = Objects.requireNonNull(source);
     return over(
         () -> {
-          Operator part = new PortionRows(all, splits(), portion);
+          Operator part = new PartRows(all::start, splits(), () -> splits().only(portion));
           // The scan may leave out some rows of a key that fails, so all of them have to go.
           return filters.isEmpty() ? part : new KeyFilterOperator(part, filters);
         },

@@ -2,7 +2,6 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -116,8 +115,9 @@ public final class ScanSplits implements SharedWork {
   private long timedFromNanos;
   private BooleanSupplier mayShareCostly = () -> false;
   private boolean hasBegun;
+  private boolean isLane;
 
-  /** Is shared with the readers of {@link #takeRest}. */
+  /** Is shared with each {@link #lane}. */
   private @Nullable SplitsAhead ahead;
 
   private volatile boolean isClosed;
@@ -295,7 +295,7 @@ public final class ScanSplits implements SharedWork {
 
   /** Whether somebody is reading a split. */
   boolean hasReaders() {
-    return !others().isEmpty();
+    return !readings().isEmpty();
   }
 
   private boolean mayShare() {
@@ -407,7 +407,7 @@ public final class ScanSplits implements SharedWork {
    * @param stays which chunks this node reads as they are, by their ids
    */
   public void handOver(TableAccess access, LongPredicate stays, ObjLongConsumer<HeldScan> taker) {
-    for (Reading other : others()) {
+    for (Reading other : readings()) {
       HeldScan held = stays.test(other.chunkId()) ? null : other.cursor().handOver();
       if (held != null) {
         taker.accept(held, other.chunkId());
@@ -427,18 +427,25 @@ public final class ScanSplits implements SharedWork {
     add(kept);
   }
 
-  /** Takes away the splits that nobody has begun, each for a reader of its own. */
-  public synchronized Iterator<ScanSplits> takeRest() {
+  /** Takes away the splits that nobody has begun. */
+  synchronized List<Split> takeRest() {
     List<Split> rest = ordered.subList(nextIndex, ordered.size());
     nextIndex = ordered.size();
-    return rest.stream().map(this::alone).iterator();
+    return rest;
   }
 
-  private ScanSplits alone(Split split) {
-    var part = new ScanSplits(request, List.of(split), null, reads);
-    part.ahead = ahead;
-    part.hasBegun = true;
-    return part;
+  /** See {@link Stretches#lane}. */
+  ScanSplits lane() {
+    var lane = new ScanSplits(request, List.of(), null, reads);
+    lane.ahead = ahead;
+    lane.hasBegun = true;
+    lane.isLane = true;
+    return lane;
+  }
+
+  /** Whether its reader gets further rows after it has ended. */
+  boolean isLane() {
+    return isLane;
   }
 
   /** Splits for one reader of some of the rows. All portions count as one scan. Any thread. */
@@ -515,7 +522,7 @@ public final class ScanSplits implements SharedWork {
     }
     Split split = nextSplit();
     if (split != null) {
-      if (ordered.size() > 2 || ahead != null) {
+      if (ordered.size() > 2) {
         lookAhead(context.access());
       }
       return begin(new Reading(split.chunk().chunkId(), open(split, context.access())));
@@ -526,7 +533,7 @@ public final class ScanSplits implements SharedWork {
         return begin(new Reading(piece.chunkId(), cursor));
       }
     }
-    for (Reading other : others()) {
+    for (Reading other : readings()) {
       ScanCursor cursor = other.cursor().join();
       if (cursor != null) {
         return begin(new Reading(other.chunkId(), cursor));
@@ -535,7 +542,7 @@ public final class ScanSplits implements SharedWork {
     return null;
   }
 
-  private synchronized void lookAhead(TableAccess access) {
+  synchronized void lookAhead(TableAccess access) {
     if (ahead == null) {
       ahead =
           new SplitsAhead(
@@ -547,7 +554,7 @@ public final class ScanSplits implements SharedWork {
     ahead.tookOne();
   }
 
-  private ScanCursor open(Split split, TableAccess access) {
+  ScanCursor open(Split split, TableAccess access) {
     ScanRequest asked = Objects.requireNonNull(request);
     if (portion != null) {
       return new PortionCursor(access.open(asked, split), portion);
@@ -589,7 +596,7 @@ public final class ScanSplits implements SharedWork {
     return null;
   }
 
-  private synchronized List<Reading> others() {
+  synchronized List<Reading> readings() {
     return isClosed ? List.of() : List.copyOf(readings);
   }
 

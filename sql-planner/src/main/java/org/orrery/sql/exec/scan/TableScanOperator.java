@@ -101,34 +101,15 @@ public final class TableScanOperator implements Operator {
   /** A scan that may leave out the rows that fail the filters of joins. */
   public TableScanOperator(
       PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits, List<KeyFilter> keys) {
-    this(
-        scan,
-        factory.context(),
-        splits,
-        splits.request() == null
-            ? null
-            : ScanFilter.of(scan, splits.request().ranges(), keys, factory.expressions()));
-  }
-
-  private TableScanOperator(
-      PhysicalPlan.TableScan scan,
-      ExecutionContext context,
-      ScanSplits splits,
-      @Nullable ScanFilter filter) {
     this.scan = scan;
-    this.context = context;
+    this.context = factory.context();
     this.splits = splits;
     this.hasText = hasText(scan);
     PlanMeasures measures = context.measures();
     this.measure = measures == null ? null : measures.of(scan);
-    this.filter = filter;
-  }
-
-  /** A scan of other splits of the request, which takes over the filter of this ended one. */
-  public TableScanOperator successor(ScanSplits others) {
-    var next = new TableScanOperator(scan, context, others, filter);
-    next.unread = unread;
-    return next;
+    ScanRequest request = splits.request();
+    this.filter =
+        request == null ? null : ScanFilter.of(scan, request.ranges(), keys, factory.expressions());
   }
 
   private static boolean hasText(PhysicalPlan.TableScan scan) {
@@ -482,6 +463,11 @@ public final class TableScanOperator implements Operator {
   private void count(RowFacts block, int kept) {
     rowsRead += splits.reads().isLookup() ? kept : block.visibleCount();
     rejectedCount += block.visibleCount() - kept;
+  }
+
+  @Override
+  public boolean rewind() {
+    return splits.isLane();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.orrery.storage.chunk.scan;
 
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
@@ -32,6 +34,11 @@ abstract class BlockSource implements AutoCloseable {
   /** Whether the blocks are the container's own, rather than rows that an index has found. */
   boolean isWhole() {
     return wanted == null;
+  }
+
+  /** The same rows for another cursor; null if there can be none, or a segment was let go. */
+  @Nullable BlockSource again() {
+    return null;
   }
 
   /** The rows that an index has found, for another source; null for all rows. */
@@ -100,6 +107,15 @@ abstract class BlockSource implements AutoCloseable {
   /** The first block from {@code block} on that may have a wanted row; the count when none. */
   final int nextCandidate(int block) {
     return wanted == null ? nextUnpruned(block) : wanted.nextBlock(block, blockCount());
+  }
+
+  /** The blocks from one on that may have a wanted row. Earlier ones may still be read. */
+  final IntStream candidates(int first) {
+    WantedRows found = wantedAgain();
+    IntUnaryOperator next =
+        from -> found == null ? nextUnpruned(from) : found.nextBlock(from, blockCount());
+    return IntStream.iterate(
+        next.applyAsInt(first), block -> block < blockCount(), block -> next.applyAsInt(block + 1));
   }
 
   /** The first block from {@code block} on that statistics do not rule out. */

@@ -1,8 +1,10 @@
 package org.orrery.storage.chunk.scan;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
@@ -18,7 +20,8 @@ import org.orrery.storage.api.schema.ColumnSchema;
 /** Scans one {@code ChunkVersion}: each container in turn, block by block, alone or with others. */
 final class ChunkCursor implements ScanCursor {
 
-  private final List<BlockSource> sources;
+  private final ScanRequest request;
+  private List<BlockSource> sources;
   private final ColumnSchema[] columns;
   private final @Nullable Vector[] vectors;
   private final @Nullable Vector[] missing;
@@ -32,7 +35,11 @@ final class ChunkCursor implements ScanCursor {
   private final long[] rowIds;
   private final Object naming;
   private final Stripes stripes;
-  private final @Nullable Sharing sharing;
+  private @Nullable Supplier<@Nullable HeldScan> handOver;
+
+  /** Where the last container ends for this cursor, once it is {@link #split}; else -1. */
+  private int splitBlock = -1;
+
   private int nextSource;
 
   /** The last container of which a column was read. */
@@ -50,23 +57,12 @@ final class ChunkCursor implements ScanCursor {
   private int rowCount;
   private int visibleCount;
 
-  /** How others get a share of a cursor's stripes. Both give null when a segment was let go. */
-  interface Sharing {
-    /** Opens one more cursor over the same containers. */
-    @Nullable ScanCursor join();
-
-    /** See {@link ScanCursor#handOver}. */
-    default @Nullable HeldScan handOver() {
-      return null;
-    }
-  }
-
   /**
    * A cursor over some containers.
    *
    * @param naming by what the rows are called
    * @param stripes of these containers, shared by all who read them together
-   * @param sharing null when this cursor has to read them alone
+   * @param handOver see {@link ScanCursor#handOver}; null when the cursor keeps all blocks
    */
   ChunkCursor(
       ScanRequest request,
@@ -74,10 +70,11 @@ final class ChunkCursor implements ScanCursor {
       int vectorRows,
       Object naming,
       Stripes stripes,
-      @Nullable Sharing sharing) {
+      @Nullable Supplier<@Nullable HeldScan> handOver) {
+    this.request = request;
     this.naming = naming;
     this.stripes = stripes;
-    this.sharing = sharing;
+    this.handOver = handOver;
     this.vectorRows = vectorRows;
     this.sources = sources;
     this.visibility = new BlockVisibility(vectorRows);
@@ -116,6 +113,11 @@ final class ChunkCursor implements ScanCursor {
         }
         continue;
       }
+      if (splitBlock >= 0 && block >= splitBlock && nextSource == sources.size() - 1) {
+        source = null;
+        nextSource++;
+        return false;
+      }
       rowCount = source.rows(block);
       visibleCount = source.visible(block, visibility);
       if (visibleCount > 0) {
@@ -145,12 +147,54 @@ final class ChunkCursor implements ScanCursor {
 
   @Override
   public @Nullable ScanCursor join() {
-    return sharing != null && stripes.hasMore() ? sharing.join() : null;
+    if (splitBlock >= 0 || !stripes.hasMore()) {
+      return null;
+    }
+    var own = new ArrayList<BlockSource>();
+    for (BlockSource each : sources) {
+      BlockSource again = each.again();
+      if (again == null) {
+        own.forEach(BlockSource::close);
+        return null;
+      }
+      own.add(again);
+    }
+    return new ChunkCursor(request, own, vectorRows, naming, stripes, handOver);
+  }
+
+  @Override
+  public @Nullable ScanCursor split(int blocks) {
+    int left = blocks;
+    for (int index = nextSource; splitBlock < 0 && index < sources.size(); index++) {
+      BlockSource each = sources.get(index);
+      int from = source != null && index == nextSource ? block + 1 : 0;
+      int[] ahead = each.candidates(from).limit(left + 1L).toArray();
+      BlockSource again = ahead.length > left ? each.again() : null;
+      if (again != null) {
+        return splitAt(index, ahead[left], again);
+      }
+      left = Math.max(0, left - ahead.length);
+    }
+    return null;
+  }
+
+  /** Gives a container from a block on, and all later containers, to a new cursor. */
+  private ChunkCursor splitAt(int index, int firstBlock, BlockSource again) {
+    var given = new ArrayList<>(sources.subList(index, sources.size()));
+    given.set(0, again);
+    sources = List.copyOf(sources.subList(0, index + 1));
+    splitBlock = firstBlock;
+    handOver = null;
+    var later = new ChunkCursor(request, given, vectorRows, naming, new Stripes(given), null);
+    int _ = later.stripes.takeUpTo(firstBlock / Stripes.BLOCKS);
+    boolean _ = later.nextStripe();
+    later.block = firstBlock - 1;
+    return later;
   }
 
   @Override
   public @Nullable HeldScan handOver() {
-    return sharing != null && stripes.hasMore() ? sharing.handOver() : null;
+    return handOver != null && stripes.hasMore() ? handOver.get() : null;
   }
 
   private BlockSource current() {

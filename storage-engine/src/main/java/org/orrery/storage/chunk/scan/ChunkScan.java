@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
-import org.orrery.storage.api.HeldScan;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.SealedPiece;
@@ -44,7 +43,7 @@ public final class ChunkScan {
    */
   static @Nullable ScanCursor open(
       ChunkVersion version, ScanRequest request, @Nullable RowLookup lookup) {
-    return open(version, request, lookup, null, List.of());
+    return opened(version, request, lookup, List.of());
   }
 
   /**
@@ -60,18 +59,13 @@ public final class ChunkScan {
     if (lookup != null) {
       lookup.follow(version);
     }
-    return open(version, request, lookup, null, rivals);
+    return opened(version, request, lookup, rivals);
   }
 
-  /**
-   * Opens a cursor that reads together with other cursors, which have {@code shared}; null for the
-   * first.
-   */
-  private static @Nullable ScanCursor open(
+  private static @Nullable ScanCursor opened(
       ChunkVersion version,
       ScanRequest request,
       @Nullable RowLookup lookup,
-      @Nullable Stripes shared,
       List<BetterRows> rivals) {
     long readTimestamp = request.snapshot().readTimestamp();
     StagedRows own = version.stagedOf(request.snapshot());
@@ -98,10 +92,8 @@ public final class ChunkScan {
         sources.forEach(BlockSource::close);
         return null;
       }
-      if (shared == null) {
-        lookUpTimes(segments, request, ownDeletes, sources);
-      }
-      Stripes stripes = shared == null ? new Stripes(sources) : shared;
+      lookUpTimes(segments, request, ownDeletes, sources);
+      var stripes = new Stripes(sources);
       boolean isWhole = true;
       int vectorRows = 0;
       for (BlockSource source : sources) {
@@ -114,9 +106,7 @@ public final class ChunkScan {
           vectorRows,
           version.translations(),
           stripes,
-          isWhole
-              ? new Shared(version, request, stripes)
-              : SharedLookup.of(version, request, sources, stripes));
+          isWhole ? () -> HeldSegments.ofUnread(version, request, stripes) : null);
     } catch (RuntimeException e) {
       sources.forEach(BlockSource::close);
       throw e;
@@ -187,19 +177,6 @@ public final class ChunkScan {
     return FoundRowsSource.of(segment, reader, readTimestamp, left);
   }
 
-  private record Shared(ChunkVersion version, ScanRequest request, Stripes stripes)
-      implements ChunkCursor.Sharing {
-    @Override
-    public @Nullable ScanCursor join() {
-      return open(version, request.whole(), null, stripes, List.of());
-    }
-
-    @Override
-    public @Nullable HeldScan handOver() {
-      return HeldSegments.ofUnread(version, request, stripes);
-    }
-  }
-
   /**
    * A cursor over some stripes of a segment; null when the segment was let go.
    *
@@ -260,13 +237,7 @@ public final class ChunkScan {
       WantedRows found = lookup == null ? null : lookup.in(rows, reader, first);
       var source =
           new SegmentSource(rows, null, first, reader, Long.MAX_VALUE, request, hidden, found);
-      return new ChunkCursor(
-          request,
-          List.of(source),
-          Batch.ROWS_MAX,
-          rows,
-          stripes,
-          found == null ? () -> open(rows, request, piece, hidden, stripes) : null);
+      return new ChunkCursor(request, List.of(source), Batch.ROWS_MAX, rows, stripes, null);
     } catch (RuntimeException e) {
       reader.close();
       throw e;

@@ -49,9 +49,10 @@ final class FoundRowsSource extends BlockSource {
     return new FoundRowsSource(segment, reader, Arrays.copyOf(rows, count));
   }
 
-  /** The same rows, for another thread; closes {@code own}. */
-  FoundRowsSource with(SealedRows.Reader own) {
-    return new FoundRowsSource(segment, own, rows);
+  @Override
+  @Nullable BlockSource again() {
+    SealedRows.Reader own = segment.rows().open();
+    return own == null ? null : new FoundRowsSource(segment, own, rows);
   }
 
   @Override

@@ -62,6 +62,11 @@ final class GatheredSource extends BlockSource {
   }
 
   @Override
+  BlockSource again() {
+    return this;
+  }
+
+  @Override
   boolean isWhole() {
     return false;
   }

@@ -55,12 +55,19 @@ abstract class HotSource extends BlockSource {
   /** Committed rows. */
   static final class Committed extends HotSource {
     private final HotView table;
+    private final ScanRequest request;
     private final long readTimestamp;
 
     Committed(HotView table, ScanRequest request, @Nullable DeletedRows hidden) {
       super(new HotBlocks(table.rows(), table.rowCount(), request), hidden, null);
       this.table = table;
+      this.request = request;
       this.readTimestamp = request.snapshot().readTimestamp();
+    }
+
+    @Override
+    BlockSource again() {
+      return new Committed(table, request, deleted());
     }
 
     @Override
@@ -82,7 +89,8 @@ abstract class HotSource extends BlockSource {
   /** A part of the reader's own rows. */
   static final class Staged extends HotSource {
     private final StagedRows staged;
-    private final long first;
+    private final StagedRows.Part part;
+    private final ScanRequest request;
 
     Staged(
         StagedRows staged,
@@ -92,7 +100,13 @@ abstract class HotSource extends BlockSource {
         @Nullable WantedRows wanted) {
       super(new HotBlocks(part.rows(), part.count(), request), hidden, wanted);
       this.staged = staged;
-      this.first = part.first();
+      this.part = part;
+      this.request = request;
+    }
+
+    @Override
+    BlockSource again() {
+      return new Staged(staged, part, request, deleted(), wantedAgain());
     }
 
     @Override
@@ -102,12 +116,12 @@ abstract class HotSource extends BlockSource {
 
     @Override
     void markCommitted(int from, int to, long[] mask) {
-      staged.mark(first + from, first + to, mask);
+      staged.mark(part.first() + from, part.first() + to, mask);
     }
 
     @Override
     void rowIds(int block, long[] target) {
-      rowIds(RowIds.staged(first), block, target);
+      rowIds(RowIds.staged(part.first()), block, target);
     }
   }
 }

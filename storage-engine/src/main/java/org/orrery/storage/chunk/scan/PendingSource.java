@@ -13,7 +13,7 @@ import org.orrery.storage.mvcc.StagedRows;
 final class PendingSource extends SegmentSource {
 
   private final StagedRows staged;
-  private final long first;
+  private final PendingSegment pending;
 
   /** Rows of {@code pending}; closes {@code reader}. */
   PendingSource(
@@ -33,7 +33,12 @@ final class PendingSource extends SegmentSource {
         hidden,
         found);
     this.staged = staged;
-    this.first = pending.first();
+    this.pending = pending;
+  }
+
+  @Override
+  PendingSource with(SealedRows.Reader own, ScanRequest same) {
+    return new PendingSource(pending, staged, own, same, deleted(), wantedAgain());
   }
 
   @Override
@@ -43,6 +48,6 @@ final class PendingSource extends SegmentSource {
 
   @Override
   void markCommitted(int from, int to, long[] mask) {
-    staged.mark(first + from, first + to, mask);
+    staged.mark(pending.first() + from, pending.first() + to, mask);
   }
 }

@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
@@ -41,6 +39,7 @@ class SegmentSource extends BlockSource {
   private final @Nullable RowVersions versions;
   private final long firstRowId;
   private final long readTimestamp;
+  private final ScanRequest request;
   private final List<Wanted> wanted;
 
   /** For each branch of an OR, what it wants. */
@@ -87,6 +86,7 @@ class SegmentSource extends BlockSource {
     this.versions = versions;
     this.firstRowId = firstRowId;
     this.readTimestamp = readTimestamp;
+    this.request = request;
     this.reader = reader;
     this.wanted = wanted(rows, request.schema(), request.ranges(), List.of());
     List<ScanRequest.Branch> branches = request.lookups().oneOf();
@@ -126,6 +126,18 @@ class SegmentSource extends BlockSource {
   private static boolean isSortedBy(SealedRows rows, ColumnSchema column) {
     List<SortColumn> order = rows.meta().sortColumns();
     return !order.isEmpty() && order.getFirst().columnId() == column.columnId();
+  }
+
+  @Override
+  final @Nullable BlockSource again() {
+    SealedRows.Reader own = rows.open();
+    return own == null ? null : with(own, request);
+  }
+
+  /** The same rows; closes {@code own}. */
+  SegmentSource with(SealedRows.Reader own, ScanRequest same) {
+    return new SegmentSource(
+        rows, versions, firstRowId, own, readTimestamp, same, deleted(), wantedAgain());
   }
 
   @Override
@@ -254,15 +266,6 @@ class SegmentSource extends BlockSource {
     if (reader.isAway()) {
       reader.expect(List.of(columns), candidates(block), Expectation.LIKELY);
     }
-  }
-
-  /** The blocks from one on that may have a wanted row. */
-  IntStream candidates(int first) {
-    WantedRows found = wantedAgain();
-    IntUnaryOperator next =
-        from -> found == null ? nextUnpruned(from) : found.nextBlock(from, blockCount());
-    return IntStream.iterate(
-        next.applyAsInt(first), block -> block < blockCount(), block -> next.applyAsInt(block + 1));
   }
 
   @Override

@@ -27,22 +27,8 @@ final class Stripes {
 
   /** The stripes from {@code first} to before {@code end}. */
   Stripes(int first, int end) {
-    this(new AtomicInteger(first), end);
-  }
-
-  private Stripes(AtomicInteger taken, int count) {
-    this.taken = taken;
-    this.count = count;
-  }
-
-  /** The same stripes, for a reader that has only the first containers. */
-  Stripes within(List<BlockSource> first) {
-    return new Stripes(taken, new Stripes(first).count);
-  }
-
-  /** Whether there is more than one. */
-  boolean areSeveral() {
-    return count > 1;
+    this.taken = new AtomicInteger(first);
+    this.count = end;
   }
 
   /** How many stripes a container has. */
