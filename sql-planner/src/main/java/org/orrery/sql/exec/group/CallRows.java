@@ -11,6 +11,7 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.sort.CopiedAhead;
 import org.orrery.sql.exec.sort.RowOrder;
 import org.orrery.sql.exec.sort.RowSorter;
 import org.orrery.sql.exec.sort.SortedRows;
@@ -32,7 +33,7 @@ final class CallRows implements AutoCloseable {
   private RowStore held;
 
   private @Nullable RowSorter filed;
-  private @Nullable SortedRows sorted;
+  private @Nullable CopiedAhead sorted;
 
   /** The rows of each group; counted only if they are filed, or have a column of values. */
   private long[] counts = new long[0];
@@ -98,7 +99,8 @@ final class CallRows implements AutoCloseable {
   /** Ends the input. */
   void sort() {
     if (filed == null) {
-      sorted = SortedRows.sort(held, new RowOrder(keys, held.types()), context);
+      var order = new RowOrder(keys, held.types());
+      sorted = new CopiedAhead(SortedRows.sort(held, order, context), context);
     } else {
       var _ = filed.finish();
     }

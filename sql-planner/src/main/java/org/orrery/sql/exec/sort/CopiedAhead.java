@@ -14,7 +14,7 @@ import org.orrery.sql.exec.HelpingThreads;
  * order miss the cache for each value, which takes longer than sorting them. No thread works
  * between two calls.
  */
-final class CopiedAhead {
+public final class CopiedAhead {
   /**
    * Fewer rows are left to their reader, and so are as many first rows, which may be all it wants.
    */
@@ -31,12 +31,13 @@ final class CopiedAhead {
   /** The most that a batch has taken. */
   private long batchBytes = 1;
 
-  CopiedAhead(SortedRows rows, ExecutionContext context) {
+  public CopiedAhead(SortedRows rows, ExecutionContext context) {
     this.rows = rows;
     this.context = context;
   }
 
-  @Nullable Batch next() {
+  /** The next rows; null at the end. */
+  public @Nullable Batch next() {
     int left = rows.order().length - next;
     if (ready.isEmpty() && left > 0) {
       boolean isShared =
