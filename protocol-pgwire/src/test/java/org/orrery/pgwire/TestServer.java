@@ -11,6 +11,7 @@ import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.base.seam.system.SystemScheduler;
 import org.orrery.pgwire.port.ClientPort;
+import org.orrery.pgwire.port.KeepAlive;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.tls.ServerTls;
 
@@ -53,6 +54,7 @@ final class TestServer implements AutoCloseable {
                         canPack,
                         relayTls,
                         Arrival.Carrying.NONE)),
+            () -> new KeepAlive(0, 0, 0),
             scheduler,
             new SystemClock());
     port = listener.bind(InetAddress.ofLiteral("127.0.0.1"), 0);

@@ -13,10 +13,12 @@ import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.base.seam.system.SystemScheduler;
+import org.orrery.base.setting.ServerSettings;
 import org.orrery.cluster.LocalNode;
 import org.orrery.cluster.replica.NodeDescription;
 import org.orrery.cluster.replica.SharedFiles;
 import org.orrery.pgwire.port.ClientPort;
+import org.orrery.pgwire.port.KeepAlive;
 import org.orrery.server.cluster.Engine;
 import org.orrery.server.cluster.NodeService;
 import org.orrery.server.cluster.NodeSetup;
@@ -103,7 +105,7 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
             rng);
     NodeService service = NodeService.start(setup, engines);
     parts.add(service);
-    var port = new ClientPort(service, scheduler, clock);
+    var port = new ClientPort(service, () -> keepAlive(config.settings()), scheduler, clock);
     parts.add(port);
     // A node that may not lead must not find out only then that its certificate is of no use.
     engines.follow();
@@ -134,6 +136,13 @@ final class NodeAssembly implements NodeLauncher.RunningNode, NodeProbe {
   private static boolean isBusy(NodeService service, Clock clock) {
     return !(service.engine() instanceof SqlEngine own)
         || own.isUsedSince(clock.wallMicros() - IDLE_MICROS_MIN);
+  }
+
+  private static KeepAlive keepAlive(ServerSettings settings) {
+    return new KeepAlive(
+        (long) settings.value("tcp_keepalives_idle").number(),
+        (long) settings.value("tcp_keepalives_interval").number(),
+        (long) settings.value("tcp_keepalives_count").number());
   }
 
   /** Only an engine knows; a stranger without a password is refused by the leader's in any case. */

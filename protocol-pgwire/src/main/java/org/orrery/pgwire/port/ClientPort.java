@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
@@ -44,13 +45,16 @@ public final class ClientPort implements AutoCloseable {
   private record Listener(ServerSocketChannel channel, Scheduler.Task thread) {}
 
   private final Receiver receiver;
+  private final Supplier<KeepAlive> keepAlive;
   private final Scheduler scheduler;
   private final Clock clock;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
-  /** A port that listens nowhere yet. */
-  public ClientPort(Receiver receiver, Scheduler scheduler, Clock clock) {
+  /** A port that listens nowhere yet. It asks {@code keepAlive} for each client. */
+  public ClientPort(
+      Receiver receiver, Supplier<KeepAlive> keepAlive, Scheduler scheduler, Clock clock) {
     this.receiver = receiver;
+    this.keepAlive = keepAlive;
     this.scheduler = scheduler;
     this.clock = clock;
   }
@@ -125,9 +129,9 @@ public final class ClientPort implements AutoCloseable {
     }
   }
 
-  private static Arrival overTcp(SocketChannel socket) throws IOException {
+  private Arrival overTcp(SocketChannel socket) throws IOException {
     socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+    keepAlive.get().applyTo(socket);
     var peer = (InetSocketAddress) socket.getRemoteAddress();
     var origin = new Origin(peer.getAddress().isLoopbackAddress(), null, false);
     return new Arrival(peer, (InetSocketAddress) socket.getLocalAddress(), origin);
