@@ -3,6 +3,7 @@ package org.orrery.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintWriter;
+import java.security.Security;
 import java.util.Locale;
 import java.util.Map;
 import org.orrery.base.error.OrreryException;
@@ -18,6 +19,9 @@ import picocli.CommandLine;
 /** Entry point of the program {@code orrery}. */
 public final class Main {
 
+  private static final String NAME_SECONDS = "2";
+  private static final String STALE_NAME_SECONDS = "604800";
+
   private Main() {}
 
   /** Runs a command and ends the process with its exit code. */
@@ -27,11 +31,24 @@ public final class Main {
     // Repeating the handshake costs a client little and the server much. Java asks at the first
     // one.
     System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
+    followHostNames();
     var out = new PrintWriter(System.out, true, UTF_8);
     var error = new PrintWriter(System.err, true, UTF_8);
     int exitCode = commandLine(NodeAssembly::start, System.getenv(), out, error).execute(arguments);
     ServerLog.flush();
     System.exit(exitCode);
+  }
+
+  /**
+   * A node that starts again may have another address under its name. So addresses are kept for
+   * seconds only, but for as long as the name server gives no other.
+   */
+  private static void followHostNames() {
+    Security.setProperty("networkaddress.cache.ttl", NAME_SECONDS);
+    Security.setProperty("networkaddress.cache.negative.ttl", NAME_SECONDS);
+    Security.setProperty("networkaddress.cache.stale.ttl", STALE_NAME_SECONDS);
+    // gRPC has a cache of its own.
+    System.setProperty("networkaddress.cache.ttl", NAME_SECONDS);
   }
 
   /** The command line, with everything it touches passed in. */
