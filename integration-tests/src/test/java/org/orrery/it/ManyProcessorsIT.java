@@ -76,6 +76,9 @@ class ManyProcessorsIT {
         "SELECT left(tag, 2), device % 7, sum(value) FROM readings GROUP BY CUBE (1, 2)",
         "SELECT value % 1000, distinct_count(hyperloglog(8192, tag)) FROM readings GROUP BY 1",
         "SELECT * FROM readings ORDER BY tag LIMIT 50000",
+        "SELECT time, device, repeat(md5(tag), 8) FROM readings OFFSET 0",
+        "SELECT md5(r.tag), g FROM readings r JOIN generate_series(1, 9000) g ON g = value OFFSET"
+            + " 0",
         "SELECT DISTINCT ON (value % 100000) * FROM readings ORDER BY value % 100000, tag",
         "SELECT left(tag, 4), max(step), max(tag) FROM (SELECT tag, value - lag(value) OVER"
             + " (PARTITION BY value % 900 ORDER BY tag) AS step FROM parts) s GROUP BY 1",

@@ -192,6 +192,20 @@ class SpreadScansIT {
   }
 
   @Test
+  void othersTakeTheirShareOfAScanThatIsReadAhead() throws SQLException {
+    CLUSTER.awaitWhole();
+    String query =
+        "SELECT id, md5(name) FROM readings WHERE md5(md5(name || id)) LIKE '00%' ORDER BY id + 0";
+    try (Connection session = connect()) {
+      Outcome alone = answer(session, ALONE, query);
+      for (int blocksMin : new int[] {AT_ONCE, MIDWAY, 200}) {
+        assertThat(answer(session, blocksMin, query)).isEqualTo(alone);
+      }
+      assertThat(nodeLines(session, 200, query)).anyMatch(line -> line.contains("Bytes Sent"));
+    }
+  }
+
+  @Test
   void explainAccountsForAllRows() throws SQLException {
     CLUSTER.awaitWhole();
     try (Connection session = connect()) {

@@ -90,7 +90,7 @@ public interface ScanCursor extends RowFacts, AutoCloseable {
 
   /**
    * Keeps so many blocks behind the present one, and gives all later ones to a new cursor. Only for
-   * a cursor that no other has joined; none can afterwards.
+   * a cursor that no other has joined; afterwards neither of the two can be joined.
    *
    * @return null if there are no later blocks, or this cursor has to keep them
    */

@@ -164,16 +164,48 @@ class HeldScanTest {
           ScanRequest request = Tables.request(new Snapshot(draws.between(10, 45), 0), range);
           ScanCursor rest = shard.chunk.cursor(request);
           List<Long> times = times(rest, draws.between(0, 40));
-          while (rest != null) {
-            int blocks = draws.between(0, 40);
-            ScanCursor stretch = rest;
-            rest = stretch.split(blocks);
-            List<Long> own = times(stretch);
-            assertThat(own.size()).isLessThanOrEqualTo(blocks * Batch.ROWS_MAX);
-            times.addAll(own);
-          }
+          times.addAll(inStretches(rest, draws));
           assertThat(times).isEqualTo(times(shard.chunk.cursor(request)));
         });
+  }
+
+  @Test
+  void aCursorThatIsSplitOffHandsOverWhatItHasNotBegun() {
+    ScanRequest request = Tables.request(NOW);
+    List<Long> all = times(shard.chunk.cursor(request));
+    Draws.repeat(
+        10,
+        draws -> {
+          ScanCursor first = shard.chunk.cursor(request);
+          ScanCursor rest = requireNonNull(first.split(draws.between(0, 90)));
+          assertThat(first.handOver()).isNull();
+          List<Long> times = times(first);
+          try (HeldScan held = requireNonNull(rest.handOver())) {
+            times.addAll(inStretches(rest, draws));
+            for (SealedPiece piece : held.pieces()) {
+              int cut = draws.between(piece.firstStripe(), piece.endStripe() - 1) + 1;
+              times.addAll(inStretches(held.open(piece.part(piece.firstStripe(), cut)), draws));
+              if (cut < piece.endStripe()) {
+                times.addAll(inStretches(held.open(piece.part(cut, piece.endStripe())), draws));
+              }
+            }
+          }
+          assertSame(times, all);
+        });
+  }
+
+  /** Splits a cursor again and again. */
+  private static List<Long> inStretches(ScanCursor whole, Draws draws) {
+    var times = new ArrayList<Long>();
+    for (ScanCursor rest = whole; rest != null; ) {
+      int blocks = draws.between(0, 40);
+      ScanCursor stretch = rest;
+      rest = stretch.split(blocks);
+      List<Long> own = times(stretch);
+      assertThat(own.size()).isLessThanOrEqualTo(blocks * Batch.ROWS_MAX);
+      times.addAll(own);
+    }
+    return times;
   }
 
   @Test

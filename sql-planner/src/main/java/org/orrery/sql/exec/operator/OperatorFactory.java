@@ -217,8 +217,9 @@ public final class OperatorFactory implements Portioning.Factory {
     if (SpreadScanOperator.suits(plan, this)) {
       return new SpreadScanOperator(plan, this);
     }
-    if (ReadAhead.suits(plan, this)) {
-      return new ReadAhead(plan, this);
+    Operator ahead = ReadAhead.of(plan, this);
+    if (ahead != null) {
+      return ahead;
     }
     if (SteadyResults.maySuit(plan) && !context.isParallelSafe()) {
       steady = steady == null ? new SteadyResults(this) : steady;

@@ -2,11 +2,12 @@ package org.orrery.sql.exec.operator;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -25,14 +26,11 @@ final class ReadAhead implements Operator {
   /** A scan does not look at the clock before it has read so many rows. */
   private static final int TABLE_ROWS_MIN = 16 * Batch.ROWS_MAX;
 
-  private final PhysicalPlan plan;
-  private final OperatorFactory factory;
+  private final Supplier<Operator> start;
+  private final int width;
   private final ExecutionContext context;
-  private @Nullable SharedInput input;
-
-  /** The chain that begins; that of a join is made when a row is asked for. */
-  private @Nullable Operator first;
-
+  private final Operator first;
+  private @Nullable SharedInput owned;
   private boolean hasFirstEnded;
 
   /** Null while the scan is short. */
@@ -44,16 +42,47 @@ final class ReadAhead implements Operator {
   private long countedRejections;
   private @Nullable RoundsAhead rest;
   private @Nullable Supplier<BitSet> read;
-  private boolean isDeferring;
   private boolean isPicky;
 
-  ReadAhead(PhysicalPlan plan, OperatorFactory factory) {
-    this.plan = plan;
-    this.factory = factory;
-    this.context = factory.context();
-    if (Pipelines.scan(plan) != null) {
-      var _ = first();
+  /**
+   * The rows of a prepared plan, which stays the caller's.
+   *
+   * @param start makes its operators, and those above it that give rows of these types
+   */
+  ReadAhead(SharedInput input, Supplier<Operator> start, List<SqlType> types) {
+    this.start = start;
+    this.width = types.size();
+    this.context = input.factory().context();
+    ScanSplits splits = input.separableSplits();
+    if (splits != null) {
+      splits.helpOnce(this::beginsToPay);
+      splits.onMuch(() -> rest = new RoundsAhead(this::another, types, splits, costs(), context));
     }
+    this.first = start.get();
+  }
+
+  /** The rows of a plan; null unless it {@link #suits}, and hides no scan from other nodes. */
+  static @Nullable Operator of(PhysicalPlan plan, OperatorFactory factory) {
+    if (!suits(plan, factory)) {
+      return null;
+    }
+    if (plan instanceof PhysicalPlan.Project project
+        && SpreadScanOperator.suits(project.input(), factory)) {
+      return SpreadScanOperator.below(project, factory);
+    }
+    if (Each.any(Pipelines.links(plan), link -> SpreadScanOperator.suits(link, factory))) {
+      return null;
+    }
+    Function<SharedInput, ReadAhead> reader =
+        input -> new ReadAhead(input, input::start, plan.types());
+    if (Pipelines.scan(plan) == null) {
+      // A join reads its right input only when a row is asked for.
+      return SharedInput.alone(plan, factory, reader);
+    }
+    var input = new SharedInput(plan, factory, List.of(), null);
+    ReadAhead rows = reader.apply(input);
+    rows.owned = input;
+    return rows;
   }
 
   /** Whether threads could run a plan for stretches of its scan, and that may be long. */
@@ -68,9 +97,7 @@ final class ReadAhead implements Operator {
         && factory.unfinished() == null
         && !factory.portioning.isOfPortion()
         && context.access().rowsEstimate(scan.table().storageId()) > TABLE_ROWS_MIN
-        && Each.all(
-            Pipelines.links(plan),
-            link -> isShared(link, factory) && !SpreadScanOperator.suits(link, factory));
+        && Each.all(Pipelines.links(plan), link -> isShared(link, factory));
   }
 
   private static boolean isShared(PhysicalPlan link, OperatorFactory factory) {
@@ -85,27 +112,8 @@ final class ReadAhead implements Operator {
     };
   }
 
-  private Operator first() {
-    if (first == null) {
-      var prepared = new SharedInput(plan, factory, List.of(), null);
-      input = prepared;
-      ScanSplits splits = prepared.separableSplits();
-      if (splits != null) {
-        splits.shareCostlyWhile(() -> true);
-        splits.shareOnce(this::beginsToPay);
-        splits.onMuch(
-            () -> rest = new RoundsAhead(this::another, plan.types(), splits, costs(), context));
-      }
-      first = prepared.start();
-      if (isDeferring) {
-        first.defer();
-      }
-    }
-    return first;
-  }
-
   private Operator another() {
-    Operator rows = Objects.requireNonNull(input).start();
+    Operator rows = start.get();
     if (read != null) {
       rows.readOnly(read);
     }
@@ -116,13 +124,16 @@ final class ReadAhead implements Operator {
     if (costs == null) {
       countedNanos = context.clock().nanos();
       countedRejections = rejectedCount();
-      costs = new AheadCosts(countedNanos, plan.types().size(), () -> isPicky);
+      costs = new AheadCosts(countedNanos, width, () -> isPicky);
     }
     return costs;
   }
 
-  /** The scan asks this from time to time, while the first chain reads. */
+  /** The scan asks this from time to time, also for later readers of a failed node's share. */
   private boolean beginsToPay() {
+    if (hasFirstEnded) {
+      return false;
+    }
     count(null);
     return costs().roundNanos(countedNanos) > 0;
   }
@@ -139,7 +150,7 @@ final class ReadAhead implements Operator {
   public @Nullable Batch next() {
     if (!hasFirstEnded) {
       countedNanos = costs == null ? 0 : context.clock().nanos();
-      Batch batch = first().next();
+      Batch batch = first.next();
       if (costs != null) {
         count(batch);
       }
@@ -153,57 +164,48 @@ final class ReadAhead implements Operator {
 
   @Override
   public void readLate(Needs needs) {
-    if (first != null) {
-      first.readLate(needs);
-    }
+    first.readLate(needs);
   }
 
   @Override
   public void readOnly(Supplier<BitSet> columns) {
     read = columns;
-    if (first != null) {
-      first.readOnly(columns);
-    }
+    first.readOnly(columns);
   }
 
   @Override
   public void readFirst(List<SortKey> order, int rows) {
     isPicky = true;
-    if (first != null) {
-      first.readFirst(order, rows);
-    }
+    first.readFirst(order, rows);
   }
 
   @Override
   public void defer() {
     isPicky = true;
-    isDeferring = true;
-    if (first != null) {
-      first.defer();
-    }
+    first.defer();
   }
 
   @Override
   public @Nullable DerivedValues derived(int column) {
-    return first == null || hasFirstEnded ? null : first.derived(column);
+    return hasFirstEnded ? null : first.derived(column);
   }
 
   @Override
   public void complete(Batch rows, @Nullable BitSet columns) {
-    if (first != null && !hasFirstEnded) {
+    if (!hasFirstEnded) {
       first.complete(rows, columns);
     }
   }
 
   @Override
   public long rejectedCount() {
-    return first == null ? 0 : first.rejectedCount();
+    return first.rejectedCount();
   }
 
   @Override
   public void close() {
-    try (SharedInput _ = input;
-        Operator _ = first;
+    try (SharedInput _ = owned;
+        first;
         Operator _ = rest) {
       hasFirstEnded = true;
       rest = null;

@@ -48,6 +48,7 @@ final class RoundsAhead implements Operator {
 
   private final AtomicLong waitingBytes = new AtomicLong();
   private RowStore.@Nullable Reader ready;
+  private boolean areAllBegun;
   private volatile boolean hasFailed;
 
   /** Operators, and the splits that their scan reads. */
@@ -96,7 +97,24 @@ final class RoundsAhead implements Operator {
   }
 
   private boolean beginPart() {
-    return stretches.hasNext() && parts.add(new Part());
+    int blocks = costs.stretchBlocks();
+    long begin = context.clock().nanos();
+    ScanSplits.Opener stretch = nextStretch(blocks);
+    areAllBegun = stretch == null;
+    return stretch != null && parts.add(new Part(stretch, blocks, context.clock().nanos() - begin));
+  }
+
+  /** A chunk that cannot be opened fails only a reader that gets so far. */
+  private ScanSplits.@Nullable Opener nextStretch(int blocks) {
+    try {
+      return stretches.next(blocks);
+    } catch (OrreryException e) {
+      return new ScanSplits.Opener(
+          0,
+          () -> {
+            throw e;
+          });
+    }
   }
 
   /** Has all threads read for a while; false when that would not pay now. */
@@ -109,7 +127,7 @@ final class RoundsAhead implements Operator {
             context.threadCount() * WAITING_BYTES_MAX, context.memory().freeBytes() / FREE_DIVISOR);
     if (nanos == 0
         || waitingBytes.get() >= bytesMax
-        || (!stretches.hasNext() && parts.stream().filter(Part::hasMore).count() < 2)) {
+        || (areAllBegun && parts.stream().filter(Part::hasMore).count() < 2)) {
       return false;
     }
     parts.forEach(part -> part.isTaken = false);
@@ -161,7 +179,7 @@ final class RoundsAhead implements Operator {
 
   /** A stretch that one thread at a time reads, and what it has found ahead of the reader. */
   private final class Part {
-    private final int blocks = costs.stretchBlocks();
+    private final int blocks;
     private final ScanSplits.Opener stretch;
     private final long cutNanos;
     private @Nullable Lane lane;
@@ -175,10 +193,10 @@ final class RoundsAhead implements Operator {
     /** Whether it has ended, and no rows wait. */
     private volatile boolean isSpent;
 
-    Part() {
-      long begin = context.clock().nanos();
-      stretch = stretches.next(blocks);
-      cutNanos = context.clock().nanos() - begin;
+    Part(ScanSplits.Opener stretch, int blocks, long cutNanos) {
+      this.stretch = stretch;
+      this.blocks = blocks;
+      this.cutNanos = cutNanos;
     }
 
     boolean hasMore() {

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -146,16 +147,27 @@ final class SharedInput implements PortionSource, SpreadInput {
 
   /** Like {@link #alone}, for a join with these rows in the place of its right input. */
   static Operator withRight(HashJoin join, Operator rows, OperatorFactory factory) {
-    return alone(() -> new SharedInput(join, factory, List.of(), null, rows), false);
+    return alone(
+        () -> new SharedInput(join, factory, List.of(), null, rows), SharedInput::start, false);
   }
 
   /** One operator for all rows, which prepares the plan when the first row is asked for. */
   static Operator alone(PhysicalPlan plan, OperatorFactory factory, List<KeyFilter> filters) {
     // Filters may belong to one run of a join above.
-    return alone(() -> new SharedInput(plan, factory, filters, null), filters.isEmpty());
+    return alone(
+        () -> new SharedInput(plan, factory, filters, null), SharedInput::start, filters.isEmpty());
   }
 
-  private static Operator alone(Supplier<SharedInput> prepare, boolean mayRewind) {
+  /** The same without filters, read by an operator that is made for the prepared plan. */
+  static Operator alone(
+      PhysicalPlan plan, OperatorFactory factory, Function<SharedInput, ? extends Operator> start) {
+    return alone(() -> new SharedInput(plan, factory, List.of(), null), start, true);
+  }
+
+  private static Operator alone(
+      Supplier<SharedInput> prepare,
+      Function<SharedInput, ? extends Operator> start,
+      boolean mayRewind) {
     return new Operator() {
       private @Nullable SharedInput input;
       private @Nullable Operator rows;
@@ -165,7 +177,7 @@ final class SharedInput implements PortionSource, SpreadInput {
       public @Nullable Batch next() {
         if (rows == null) {
           input = prepare.get();
-          rows = input.start();
+          rows = start.apply(input);
           if (isDeferring) {
             rows.defer();
           }

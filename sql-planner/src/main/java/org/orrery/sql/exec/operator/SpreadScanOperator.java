@@ -3,6 +3,7 @@ package org.orrery.sql.exec.operator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -23,6 +24,8 @@ import org.orrery.sql.exec.spool.StoredRowsOperator;
 import org.orrery.sql.exec.spread.PartReader;
 import org.orrery.sql.exec.spread.RemoteParts;
 import org.orrery.sql.exec.spread.Sample;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.top.LeadingRows;
 
 /**
@@ -50,6 +53,9 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   private @Nullable LeadingRows leading;
 
+  /** What this node computes of the rows of all nodes; null for nothing. */
+  private PhysicalPlan.@Nullable Project above;
+
   SpreadScanOperator(PhysicalPlan plan, OperatorFactory factory) {
     this(plan, factory, null);
   }
@@ -66,6 +72,21 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
 
   private SharedInput prepare() {
     return new SharedInput(plan, factory, List.of(), null);
+  }
+
+  /** A projection of such rows. This node's threads compute it as they read ahead. */
+  static Operator below(PhysicalPlan.Project project, OperatorFactory factory) {
+    var rows = new SpreadScanOperator(project.input(), factory);
+    rows.above = project;
+    return rows;
+  }
+
+  private Operator projected(Operator part) {
+    if (above == null) {
+      return part;
+    }
+    var outputs = new ProjectOperator(part, above.expressions(), factory.expressions());
+    return MeasuredOperator.of(above, outputs, context, this);
   }
 
   /** The rows of a plan's portions in their order, which other nodes help to compute. */
@@ -125,12 +146,16 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
   }
 
   private Operator start() {
-    input = input == null ? prepare() : input;
-    remote = RemoteParts.of(input, this);
+    SharedInput prepared = input == null ? prepare() : input;
+    input = prepared;
+    remote = RemoteParts.of(prepared, this);
     if (remote != null) {
       remote.watch();
     }
-    return input.start();
+    Supplier<Operator> own = () -> projected(prepared.start());
+    return ReadAhead.suits(plan, factory)
+        ? new ReadAhead(prepared, own, (above == null ? plan : above).types())
+        : own.get();
   }
 
   @Override
@@ -153,7 +178,8 @@ final class SpreadScanOperator implements Operator, PartReader<RowStore> {
         return batch;
       }
       rows.close();
-      rows = remote == null ? null : remote.next(StoredRowsOperator::new);
+      Operator further = remote == null ? null : remote.next(StoredRowsOperator::new);
+      rows = further == null ? null : projected(further);
     }
     return null;
   }

@@ -114,10 +114,13 @@ public final class ScanSplits implements SharedWork {
   private long rowsBeforeHelp;
   private long timedFromNanos;
   private BooleanSupplier mayShareCostly = () -> false;
+  private BooleanSupplier wantsHelp = () -> true;
   private boolean hasBegun;
-  private boolean isLane;
+  private boolean isCut;
 
-  /** Is shared with each {@link #lane}. */
+  /** The scan that this is a {@link #lane} of. */
+  private @Nullable ScanSplits whole;
+
   private @Nullable SplitsAhead ahead;
 
   private volatile boolean isClosed;
@@ -286,6 +289,12 @@ public final class ScanSplits implements SharedWork {
     mayShareCostly = condition;
   }
 
+  /** Holds back other threads, but not nodes, until the reader finds that they would pay. */
+  public void helpOnce(BooleanSupplier condition) {
+    wantsHelp = condition;
+    mayShareCostly = () -> true;
+  }
+
   /**
    * Counts the blocks of an earlier scan towards {@link #onMuch}, if that has not called for help.
    */
@@ -307,14 +316,22 @@ public final class ScanSplits implements SharedWork {
 
   /** The only reader there is has decoded a block of a column; readers who help may say so too. */
   void hasLoaded() {
-    SplitsAhead known = ahead;
+    ScanSplits all = whole == null ? this : whole;
+    SplitsAhead known = all.ahead;
     if (known != null) {
       known.readsBlocks();
     }
     if (loaded < LOADED_BEFORE_HELP && ++loaded == LOADED_BEFORE_HELP) {
       askForHelp();
     }
-    if (spread != null && ++loadedForSpread >= loadedBeforeLook && isVeryMuch()) {
+    if (all.spread != null) {
+      all.loadedForSpread++;
+      spreadIfVeryMuch();
+    }
+  }
+
+  void spreadIfVeryMuch() {
+    if (spread != null && loadedForSpread >= loadedBeforeLook && isVeryMuch()) {
       spread();
     }
   }
@@ -340,7 +357,7 @@ public final class ScanSplits implements SharedWork {
 
   private void askForHelp() {
     rowsBeforeHelp = 0;
-    if (help != null && mayShare()) {
+    if (help != null && mayShare() && wantsHelp.getAsBoolean()) {
       loaded = LOADED_BEFORE_HELP;
       help.run();
     } else {
@@ -427,25 +444,24 @@ public final class ScanSplits implements SharedWork {
     add(kept);
   }
 
-  /** Takes away the splits that nobody has begun. */
-  synchronized List<Split> takeRest() {
-    List<Split> rest = ordered.subList(nextIndex, ordered.size());
-    nextIndex = ordered.size();
-    return rest;
+  /** Gives its reader nothing more, and returns what that is reading. See {@link Stretches}. */
+  List<Reading> cut() {
+    isCut = true;
+    return readings();
   }
 
   /** See {@link Stretches#lane}. */
   ScanSplits lane() {
     var lane = new ScanSplits(request, List.of(), null, reads);
-    lane.ahead = ahead;
+    lane.whole = this;
     lane.hasBegun = true;
-    lane.isLane = true;
+    lane.rowsOfChunks = rowsOfChunks;
     return lane;
   }
 
   /** Whether its reader gets further rows after it has ended. */
   boolean isLane() {
-    return isLane;
+    return whole != null;
   }
 
   /** Splits for one reader of some of the rows. All portions count as one scan. Any thread. */
@@ -497,15 +513,19 @@ public final class ScanSplits implements SharedWork {
     loaded = 0;
     rowsBeforeHelp = 0;
     isClosed = false;
+    isCut = false;
   }
 
-  private synchronized @Nullable Opener nextPiece() {
+  synchronized @Nullable Opener nextPiece() {
     return isClosed || pieces == null ? null : pieces.poll();
   }
 
   /** Something to read, to be given back to {@link #end}; null when there is nothing left. */
   @Nullable Reading next(ExecutionContext context) {
     Invariant.check(dealtPortions == null, "dealt portions are read one by one");
+    if (isCut) {
+      return null;
+    }
     Reading first = opened;
     if (first != null) {
       opened = null;
@@ -572,7 +592,7 @@ public final class ScanSplits implements SharedWork {
     return firstRows;
   }
 
-  private synchronized @Nullable Split nextSplit() {
+  synchronized @Nullable Split nextSplit() {
     while (!isClosed && nextIndex < ordered.size()) {
       Split split = ordered.get(nextIndex);
       ChunkInfo chunk = split.chunk();
@@ -596,7 +616,7 @@ public final class ScanSplits implements SharedWork {
     return null;
   }
 
-  synchronized List<Reading> readings() {
+  private synchronized List<Reading> readings() {
     return isClosed ? List.of() : List.copyOf(readings);
   }
 
@@ -606,7 +626,7 @@ public final class ScanSplits implements SharedWork {
     opened = new Reading(all.getFirst().chunk().chunkId(), cursor);
   }
 
-  private synchronized Reading begin(Reading reading) {
+  synchronized Reading begin(Reading reading) {
     readings.add(reading);
     return reading;
   }
@@ -640,11 +660,13 @@ public final class ScanSplits implements SharedWork {
 
   /** Closes what was read, and counts its rows. */
   void end(Reading reading, long rows) {
-    synchronized (this) {
-      readings.remove(reading);
-    }
+    forget(reading);
     count(reading, rows);
     reading.cursor().close();
+  }
+
+  synchronized void forget(Reading reading) {
+    readings.remove(reading);
   }
 
   private void count(Reading reading, long rows) {

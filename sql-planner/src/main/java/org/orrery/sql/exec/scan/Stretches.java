@@ -1,9 +1,7 @@
 package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.scan.ScanSplits.Opener;
@@ -18,10 +16,9 @@ import org.orrery.storage.api.TableAccess;
  */
 public final class Stretches implements AutoCloseable {
   private final ScanSplits whole;
-  private final Iterator<Split> chunks;
   private final TableAccess access;
 
-  /** The blocks of the present chunk that are in no stretch yet. */
+  /** The blocks of the present chunk that are in no stretch yet. Other nodes may get them. */
   private @Nullable Reading rest;
 
   /** The open cursors of stretches that no reader has taken yet. */
@@ -31,37 +28,43 @@ public final class Stretches implements AutoCloseable {
   public Stretches(ScanSplits whole, TableAccess access) {
     this.whole = whole;
     this.access = access;
-    this.chunks = whole.takeRest().iterator();
-    for (Reading reading : whole.readings()) {
-      rest = behind(reading, 0);
+    for (Reading reading : whole.cut()) {
+      split(reading, 0);
     }
   }
 
-  private static @Nullable Reading behind(Reading reading, int blocks) {
+  private void split(Reading reading, int blocks) {
     ScanCursor later = reading.cursor().split(blocks);
-    return later == null ? null : new Reading(reading.chunkId(), later);
+    rest = later == null ? null : whole.begin(new Reading(reading.chunkId(), later));
   }
 
-  /** Whether there is a further stretch. */
-  public synchronized boolean hasNext() {
-    return rest != null || chunks.hasNext();
-  }
-
-  /** The next stretch, which has at most so many blocks unless its chunk cannot be cut. */
-  public synchronized Opener next(int blocks) {
-    if (rest == null) {
-      Split chunk = chunks.next();
-      whole.lookAhead(access);
-      Supplier<ScanCursor> open = () -> whole.open(chunk, access);
-      if (chunk.rowsEstimate() <= (long) blocks * Batch.ROWS_MAX) {
-        return new Opener(chunk.chunk().chunkId(), open::get);
+  /**
+   * The next stretch, which has at most so many blocks unless its chunk cannot be cut; null when
+   * none is left.
+   */
+  public synchronized @Nullable Opener next(int blocks) {
+    // Here no other thread splits the cursor that the nodes take their share from.
+    whole.spreadIfVeryMuch();
+    while (rest == null) {
+      Split chunk = whole.nextSplit();
+      Opener opener = chunk == null ? whole.nextPiece() : opener(chunk);
+      if (opener == null
+          || (chunk != null && chunk.rowsEstimate() <= (long) blocks * Batch.ROWS_MAX)) {
+        return opener;
       }
-      rest = new Reading(chunk.chunk().chunkId(), open.get());
+      ScanCursor cursor = opener.cursor().get();
+      rest = cursor == null ? null : new Reading(opener.chunkId(), cursor);
     }
     Reading stretch = rest;
-    rest = behind(stretch, blocks);
+    whole.forget(stretch);
+    split(stretch, blocks);
     untaken.add(stretch.cursor());
     return new Opener(stretch.chunkId(), () -> take(stretch.cursor()));
+  }
+
+  private Opener opener(Split chunk) {
+    whole.lookAhead(access);
+    return new Opener(chunk.chunk().chunkId(), () -> whole.open(chunk, access));
   }
 
   private synchronized ScanCursor take(ScanCursor cursor) {
@@ -79,7 +82,7 @@ public final class Stretches implements AutoCloseable {
     untaken.forEach(ScanCursor::close);
     untaken.clear();
     if (rest != null) {
-      rest.cursor().close();
+      whole.end(rest, 0);
       rest = null;
     }
   }

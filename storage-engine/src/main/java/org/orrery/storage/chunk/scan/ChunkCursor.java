@@ -3,8 +3,9 @@ package org.orrery.storage.chunk.scan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.RowSelection;
@@ -35,10 +36,13 @@ final class ChunkCursor implements ScanCursor {
   private final long[] rowIds;
   private final Object naming;
   private final Stripes stripes;
-  private @Nullable Supplier<@Nullable HeldScan> handOver;
+  private @Nullable Function<Stripes, @Nullable HeldScan> handOver;
 
   /** Where the last container ends for this cursor, once it is {@link #split}; else -1. */
   private int splitBlock = -1;
+
+  /** Whether it is one of the two cursors of a split, which lack some containers. */
+  private boolean isOfSplit;
 
   private int nextSource;
 
@@ -70,7 +74,7 @@ final class ChunkCursor implements ScanCursor {
       int vectorRows,
       Object naming,
       Stripes stripes,
-      @Nullable Supplier<@Nullable HeldScan> handOver) {
+      @Nullable Function<Stripes, @Nullable HeldScan> handOver) {
     this.request = request;
     this.naming = naming;
     this.stripes = stripes;
@@ -133,10 +137,7 @@ final class ChunkCursor implements ScanCursor {
       BlockSource next = sources.get(nextSource);
       int within = stripe - stripesBefore;
       if (within < Stripes.of(next)) {
-        Arrays.fill(late, null);
-        source = next;
-        block = within * Stripes.BLOCKS - 1;
-        end = Math.min(next.blockCount(), (within + 1) * Stripes.BLOCKS);
+        enter(next, within);
         return true;
       }
       stripesBefore += Stripes.of(next);
@@ -145,9 +146,16 @@ final class ChunkCursor implements ScanCursor {
     return false;
   }
 
+  private void enter(BlockSource container, int stripe) {
+    Arrays.fill(late, null);
+    source = container;
+    block = stripe * Stripes.BLOCKS - 1;
+    end = Math.min(container.blockCount(), (stripe + 1) * Stripes.BLOCKS);
+  }
+
   @Override
   public @Nullable ScanCursor join() {
-    if (splitBlock >= 0 || !stripes.hasMore()) {
+    if (isOfSplit || !stripes.hasMore()) {
       return null;
     }
     var own = new ArrayList<BlockSource>();
@@ -165,36 +173,50 @@ final class ChunkCursor implements ScanCursor {
   @Override
   public @Nullable ScanCursor split(int blocks) {
     int left = blocks;
+    int before = stripesBefore;
     for (int index = nextSource; splitBlock < 0 && index < sources.size(); index++) {
       BlockSource each = sources.get(index);
-      int from = source != null && index == nextSource ? block + 1 : 0;
-      int[] ahead = each.candidates(from).limit(left + 1L).toArray();
+      int[] ahead = unread(each, before).limit(left + 1L).toArray();
       BlockSource again = ahead.length > left ? each.again() : null;
       if (again != null) {
-        return splitAt(index, ahead[left], again);
+        return splitAt(index, before, ahead[left], again);
       }
       left = Math.max(0, left - ahead.length);
+      before += Stripes.of(each);
     }
     return null;
   }
 
+  /** The blocks of a container that this cursor would still go to. */
+  @SuppressWarnings("ReferenceEquality") // A source has no value.
+  private IntStream unread(BlockSource container, int firstStripe) {
+    int takenEnd = container == source ? end : 0;
+    return container
+        .candidates(container == source ? block + 1 : 0)
+        .filter(at -> at < takenEnd || stripes.isLeft(firstStripe + at / Stripes.BLOCKS));
+  }
+
   /** Gives a container from a block on, and all later containers, to a new cursor. */
-  private ChunkCursor splitAt(int index, int firstBlock, BlockSource again) {
+  private ChunkCursor splitAt(int index, int firstStripe, int firstBlock, BlockSource again) {
     var given = new ArrayList<>(sources.subList(index, sources.size()));
     given.set(0, again);
+    int within = firstBlock / Stripes.BLOCKS;
+    Stripes behind = stripes.leftBehind(firstStripe + within);
+    var later = new ChunkCursor(request, given, vectorRows, naming, behind, handOver);
+    later.isOfSplit = true;
+    later.stripesBefore = firstStripe;
+    later.enter(again, within);
+    later.block = firstBlock - 1;
     sources = List.copyOf(sources.subList(0, index + 1));
+    isOfSplit = true;
     splitBlock = firstBlock;
     handOver = null;
-    var later = new ChunkCursor(request, given, vectorRows, naming, new Stripes(given), null);
-    int _ = later.stripes.takeUpTo(firstBlock / Stripes.BLOCKS);
-    boolean _ = later.nextStripe();
-    later.block = firstBlock - 1;
     return later;
   }
 
   @Override
   public @Nullable HeldScan handOver() {
-    return handOver != null && stripes.hasMore() ? handOver.get() : null;
+    return handOver != null && stripes.hasMore() ? handOver.apply(stripes) : null;
   }
 
   private BlockSource current() {

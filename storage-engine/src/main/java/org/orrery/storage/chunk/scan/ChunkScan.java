@@ -93,7 +93,6 @@ public final class ChunkScan {
         return null;
       }
       lookUpTimes(segments, request, ownDeletes, sources);
-      var stripes = new Stripes(sources);
       boolean isWhole = true;
       int vectorRows = 0;
       for (BlockSource source : sources) {
@@ -105,8 +104,8 @@ public final class ChunkScan {
           sources,
           vectorRows,
           version.translations(),
-          stripes,
-          isWhole ? () -> HeldSegments.ofUnread(version, request, stripes) : null);
+          new Stripes(sources),
+          isWhole ? left -> HeldSegments.ofUnread(version, request, left) : null);
     } catch (RuntimeException e) {
       sources.forEach(BlockSource::close);
       throw e;

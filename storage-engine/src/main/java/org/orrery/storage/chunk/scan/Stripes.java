@@ -51,6 +51,16 @@ final class Stripes {
     return from == end || (end <= count && taken.compareAndSet(from, end));
   }
 
+  /** Whether a stripe is left to take. */
+  boolean isLeft(int stripe) {
+    return stripe >= taken.get() && stripe < count;
+  }
+
+  /** Those that are left behind a stripe, for a reader that takes them by itself. */
+  Stripes leftBehind(int stripe) {
+    return new Stripes(Math.max(taken.get(), stripe + 1), count);
+  }
+
   /** Whether there is something left to take. */
   boolean hasMore() {
     return taken.get() < count;
