@@ -233,6 +233,7 @@ public final class LocalNode implements AutoCloseable {
               List.copyOf(sealers.values()),
               oracle,
               disk,
+              memory,
               clock,
               scheduler,
               options.maintenanceNanos(),

@@ -22,6 +22,7 @@ import org.orrery.cluster.log.LogUsage;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.cluster.log.ReplicatedLog;
 import org.orrery.cluster.meta.MetaShard;
+import org.orrery.cluster.shard.HotMemory;
 import org.orrery.cluster.shard.ShardSealer;
 import org.orrery.cluster.tso.TimestampOracle;
 import org.orrery.storage.resource.DiskWatch;
@@ -42,6 +43,11 @@ final class Maintenance implements AutoCloseable {
   private static final long TURN_POLL_NANOS = 1_000_000L;
   private static final long CANCEL_POLL_NANOS = 50_000_000L;
 
+  /** For so long after writers have waited for memory, rounds come so many times as often. */
+  private static final long HURRY_NANOS = 1_000_000_000L;
+
+  private static final int HURRY_FACTOR = 10;
+
   /** What was refused for want of disk or heap is not tried again sooner. */
   static final long RETRY_NANOS = 1_000_000_000L;
 
@@ -51,6 +57,7 @@ final class Maintenance implements AutoCloseable {
   private final List<ShardSealer> sealers;
   private final TimestampOracle oracle;
   private final @Nullable DiskWatch disk;
+  private final HotMemory memory;
   private final Clock clock;
   private final Scheduler scheduler;
   private final Rounds rounds;
@@ -66,6 +73,9 @@ final class Maintenance implements AutoCloseable {
 
   @GuardedBy("round")
   private long nextReleaseNanos;
+
+  @GuardedBy("round")
+  private long hurryUntilNanos;
 
   @GuardedBy("round")
   private Watermarks written = Watermarks.NONE;
@@ -87,6 +97,7 @@ final class Maintenance implements AutoCloseable {
       List<ShardSealer> sealers,
       TimestampOracle oracle,
       @Nullable DiskWatch disk,
+      HotMemory memory,
       Clock clock,
       Scheduler scheduler,
       long intervalNanos,
@@ -97,11 +108,13 @@ final class Maintenance implements AutoCloseable {
     this.sealers = List.copyOf(sealers);
     this.oracle = oracle;
     this.disk = disk;
+    this.memory = memory;
     this.clock = clock;
     this.scheduler = scheduler;
     this.rounds = new Rounds(scheduler, "maintenance", round, this::run);
     this.intervalNanos = intervalNanos;
     this.nextReleaseNanos = clock.nanos();
+    this.hurryUntilNanos = nextReleaseNanos;
     this.restUntilNanos = nextReleaseNanos;
     this.fatal = fatal;
   }
@@ -126,6 +139,7 @@ final class Maintenance implements AutoCloseable {
       }
       try {
         keepHouse();
+        delayNanos /= clock.nanos() - hurryUntilNanos < 0 ? HURRY_FACTOR : 1;
       } catch (OrreryException e) {
         if (!isPassing(e)) {
           fail(e);
@@ -159,12 +173,14 @@ final class Maintenance implements AutoCloseable {
     if (clock.nanos() - restUntilNanos < 0) {
       return;
     }
+    boolean doWritersWait = !memory.hasRoom();
     for (ShardSealer sealer : sealers) {
       if (sealer.sealFull()) {
         sealer.purge(log);
       }
       sealer.retireRowIds();
     }
+    hurryUntilNanos = doWritersWait ? clock.nanos() + HURRY_NANOS : hurryUntilNanos;
     LogUsage usage = log.usage();
     // Three quarters, so that the cap is kept while sealing takes its time. What open transactions
     // pin cannot be released: then it is tried again after a while.

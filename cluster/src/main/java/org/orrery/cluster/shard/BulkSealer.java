@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.actor.Waits;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -55,7 +56,7 @@ public final class BulkSealer {
       ManifestTurns turns) {
     this.shard = shard;
     this.manifest = manifest;
-    this.sealer = new Sealer(manifest.segments(), horizon);
+    this.sealer = new Sealer(manifest.segments(), horizon, Crew.of(scheduler, memory::isTight));
     this.memory = memory;
     this.workshops = workshops;
     this.scheduler = scheduler;

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.orrery.base.actor.Crew;
 import org.orrery.storage.api.cluster.Workshops;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.chunk.remote.OrderedSegment;
@@ -42,11 +43,11 @@ final class SealingOrders {
     }
   }
 
-  SealingOrders(Workshops workshops, SegmentFiles files, GcHorizon horizon) {
+  SealingOrders(Workshops workshops, SegmentFiles files, GcHorizon horizon, Crew crew) {
     this.workshops = workshops;
     this.files = files;
     this.horizon = horizon;
-    this.sealer = new Sealer(files, horizon);
+    this.sealer = new Sealer(files, horizon, crew);
   }
 
   /** See {@link Workshops#bytesMin}. */

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
 import org.orrery.base.seam.Clock;
@@ -73,6 +74,9 @@ public final class ShardSealer {
   private final Attention attention;
   private long purgedIndex;
 
+  /** Whether nobody has asked for the sealing that is under way. */
+  private volatile boolean isRoutine;
+
   /** All chunks are looked at so many times while a hot table grows old. */
   private static final int WALKS = 64;
 
@@ -96,7 +100,8 @@ public final class ShardSealer {
     this.scheduler = scheduler;
     this.memory = memory;
     this.manifest = manifest;
-    this.orders = new SealingOrders(workshops, manifest.segments(), oracle.horizon());
+    Crew crew = Crew.of(scheduler, () -> !isRoutine || memory.isTight());
+    this.orders = new SealingOrders(workshops, manifest.segments(), oracle.horizon(), crew);
     this.files = files;
     this.checkpoints = checkpoints;
     this.checkpointName = checkpointName(shard.group().value());
@@ -115,6 +120,15 @@ public final class ShardSealer {
 
   /** Seals the chunks whose hot tables are large or old; returns whether there were any. */
   public boolean sealFull() {
+    isRoutine = true;
+    try {
+      return sealWhatIsFull();
+    } finally {
+      isRoutine = false;
+    }
+  }
+
+  private boolean sealWhatIsFull() {
     List<ShardChunk> entries =
         memory.isTight()
             ? List.copyOf(shard.entries())

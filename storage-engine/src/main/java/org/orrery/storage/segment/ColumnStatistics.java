@@ -69,14 +69,19 @@ public final class ColumnStatistics {
   /** The first entries with room for more. */
   ColumnStatistics grown(int count, int capacity) {
     var grown = new ColumnStatistics(column, capacity);
-    Vector[] from = arrays();
-    Vector[] to = grown.arrays();
+    grown.copy(this, count, 0);
+    return grown;
+  }
+
+  /** Sets fresh entries, from {@code first} on, to the first ones of others. */
+  void copy(ColumnStatistics source, int count, int first) {
+    Vector[] from = source.arrays();
+    Vector[] to = arrays();
     for (int i = 0; i < from.length; i++) {
       for (int entry = 0; entry < count; entry++) {
-        to[i].copyFrom(from[i], entry, entry);
+        to[i].copyFrom(from[i], entry, first + entry);
       }
     }
-    return grown;
   }
 
   /**

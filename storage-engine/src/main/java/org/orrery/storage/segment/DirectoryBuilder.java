@@ -2,6 +2,7 @@ package org.orrery.storage.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.LongVector;
 import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.EncodeBuffer;
@@ -20,7 +21,6 @@ final class DirectoryBuilder {
   private Page page;
   private int capacity;
   private int entry;
-  private int groupStart;
   private int blockCount;
 
   DirectoryBuilder(List<SegmentColumn> columns) {
@@ -44,47 +44,40 @@ final class DirectoryBuilder {
     }
   }
 
-  /** The page's statistics that the current block's {@link #entry} belongs to. */
-  ColumnStatistics column(int column) {
-    return page.columns[column];
-  }
-
-  int entry() {
-    return entry;
-  }
-
   int blockCount() {
     return blockCount;
   }
 
-  /** Ends a block and returns whether the row group must end with it. */
-  boolean endBlock(int rows) {
-    page.blockRows.setLong(entry, rows);
-    entry++;
-    blockCount++;
-    if (entry == capacity && capacity < SegmentFormat.PAGE_BLOCKS_MAX) {
+  /** How many blocks the next row group may have; row groups never straddle pages. */
+  int groupBlocksMax() {
+    return SegmentFormat.ROW_GROUP_BLOCKS_MAX - entry % SegmentFormat.ROW_GROUP_BLOCKS_MAX;
+  }
+
+  /** Adds a row group, whose columns lie one behind the other from an offset of the file on. */
+  void add(RowGroup group, long fileOffset) {
+    int count = group.blockCount();
+    Invariant.check(count <= groupBlocksMax(), "too many blocks in a row group");
+    if (entry + count > capacity) {
       grow();
     }
-    return entry % SegmentFormat.ROW_GROUP_BLOCKS_MAX == 0;
-  }
-
-  /** Adds the file offset of a column's row group to the blocks in it. */
-  void placeGroup(int column, long fileOffset) {
-    ColumnStatistics statistics = page.columns[column];
-    for (int i = groupStart; i < entry; i++) {
-      statistics.setLocation(
-          i, fileOffset + statistics.offset(i), statistics.length(i), statistics.crc(i));
+    long offset = fileOffset;
+    for (int c = 0; c < page.columns.length; c++) {
+      ColumnStatistics statistics = page.columns[c];
+      statistics.copy(group.statistics(c), count, entry);
+      for (int i = entry; i < entry + count; i++) {
+        statistics.setLocation(
+            i, offset + statistics.offset(i), statistics.length(i), statistics.crc(i));
+      }
+      offset += group.buffer(c).size();
     }
-  }
-
-  /** Ends a row group; row groups never straddle pages. */
-  void endGroup() {
-    groupStart = entry;
+    for (int block = 0; block < count; block++) {
+      page.blockRows.setLong(entry++, group.rowsOf(block));
+    }
+    blockCount += count;
     if (entry == SegmentFormat.PAGE_BLOCKS_MAX) {
       pages.add(page);
       page = newPage();
       entry = 0;
-      groupStart = 0;
     }
   }
 
@@ -92,7 +85,6 @@ final class DirectoryBuilder {
     if (entry > 0) {
       pages.add(page);
       entry = 0;
-      groupStart = 0;
     }
   }
 

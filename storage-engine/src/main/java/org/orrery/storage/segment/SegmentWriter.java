@@ -7,22 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.Vector;
-import org.orrery.storage.codec.BlockCodec;
 import org.orrery.storage.codec.BlockLimits;
 import org.orrery.storage.codec.BlockRows;
 import org.orrery.storage.codec.ColumnEncoder;
 import org.orrery.storage.codec.EncodeBuffer;
-import org.orrery.storage.codec.SeriesPieces;
 
 /**
  * Writes a segment file from rows in the order of its sort key. Rows come as vectors, one a column
  * in the order of the columns given; whole blocks are encoded where they lie, without a copy. One
- * row group of encoded blocks is held in memory; it ends early when its blocks are large.
+ * row group of encoded blocks is held in memory for each thread; it ends early when its blocks are
+ * large.
  *
  * <p>{@link #finish} makes the file durable under its name; renaming it and syncing the directory
  * is the caller's. Closing before that removes the file. Not thread-safe.
@@ -33,15 +33,26 @@ public final class SegmentWriter implements AutoCloseable {
   private static final long GROUP_BYTES =
       Math.min(GROUP_BYTES_MAX, HeapGuard.divisibleBytes() / 48);
 
+  private static final int GROUP_ROWS =
+      SegmentFormat.ROW_GROUP_BLOCKS_MAX * BlockLimits.BLOCK_ROWS_MAX;
+
+  /** More threads would get too little of the memory, or of a segment. */
+  private static final int ENCODERS_MAX = 8;
+
+  /** Gives the rows of blocks. Safe for all threads. */
+  @FunctionalInterface
+  public interface Blocks {
+    /** Puts {@code count} rows, from the {@code first}th on, into cleared vectors. */
+    void fill(int first, int count, Vector[] target);
+  }
+
   private final FileStore files;
   private final Path path;
   private final SegmentMeta meta;
   private final List<SegmentColumn> columns;
   private final StoredFile file;
-  private final ColumnEncoder encoder = new ColumnEncoder();
-  private final EncodeBuffer[] groupBuffers;
-  private final @Nullable SeriesBorders series;
-  private @Nullable SeriesPieces pieces;
+  private final boolean isDense;
+  private final RowGroup group;
 
   /**
    * For each column, whether single values are fetched by their place. Keys are searched, and so
@@ -73,14 +84,10 @@ public final class SegmentWriter implements AutoCloseable {
     this.path = path;
     this.meta = meta;
     this.columns = List.copyOf(columns);
-    encoder.setDense(isDense);
-    series = isDense ? SeriesBorders.of(meta, columns) : null;
+    this.isDense = isDense;
     directory = new DirectoryBuilder(this.columns);
-    groupBuffers = new EncodeBuffer[columns.size()];
     isLookedUp = new boolean[columns.size()];
-    for (int c = 0; c < columns.size(); c++) {
-      groupBuffers[c] = new EncodeBuffer(1 << 12);
-    }
+    group = new RowGroup(meta, this.columns, isDense, isLookedUp);
     try {
       file = files.open(path, FileStore.Mode.CREATE);
     } catch (IOException e) {
@@ -112,10 +119,7 @@ public final class SegmentWriter implements AutoCloseable {
         continue;
       }
       if (pending.length == 0) {
-        pending =
-            columns.stream()
-                .map(each -> Vector.allocate(each.kind(), BlockLimits.BLOCK_ROWS_MAX))
-                .toArray(Vector[]::new);
+        pending = vectorsOf(BlockLimits.BLOCK_ROWS_MAX);
       }
       int count = Math.min(end - at, BlockLimits.BLOCK_ROWS_MAX - pendingRows);
       for (int c = 0; c < pending.length; c++) {
@@ -126,13 +130,19 @@ public final class SegmentWriter implements AutoCloseable {
     }
   }
 
+  private Vector[] vectorsOf(int rowCount) {
+    return columns.stream()
+        .map(each -> Vector.allocate(each.kind(), rowCount))
+        .toArray(Vector[]::new);
+  }
+
   /**
-   * Appends the first {@code rowCount} rows of vectors as a block of their own, without a copy.
+   * Appends rows in blocks of their own. Each thread of the crew encodes a row group at a time.
    *
    * @param beginCsns for each row; null when {@code beginCsn} has begun them all
    */
-  public void appendBlock(
-      Vector[] vectors, int rowCount, long beginCsn, long @Nullable [] beginCsns) {
+  public void appendBlocks(
+      int rowCount, Blocks source, long beginCsn, long @Nullable [] beginCsns, Crew crew) {
     endBlock();
     if (beginCsns == null) {
       versions.add(beginCsn, rowCount);
@@ -140,7 +150,81 @@ public final class SegmentWriter implements AutoCloseable {
     for (int i = 0; beginCsns != null && i < rowCount; i++) {
       versions.add(beginCsns[i], 1);
     }
-    writeBlock(vectors, 0, rowCount);
+    var lanes = new ArrayList<>(List.of(new Lane(source, rowCount, group)));
+    for (int done = 0; done < rowCount; ) {
+      int groupsLeft = Math.ceilDiv(rowCount - done, GROUP_ROWS);
+      boolean isAtBorder =
+          group.blockCount() == 0
+              && directory.groupBlocksMax() == SegmentFormat.ROW_GROUP_BLOCKS_MAX;
+      int count = isAtBorder ? Math.min(Math.min(crew.size(), ENCODERS_MAX), groupsLeft) : 1;
+      while (lanes.size() < count) {
+        lanes.add(new Lane(source, rowCount, new RowGroup(meta, columns, isDense, isLookedUp)));
+      }
+      done =
+          count > 1
+              ? appendGroups(lanes.subList(0, count), done, crew)
+              : appendBlock(lanes.getFirst(), done);
+    }
+  }
+
+  /** Appends the block that begins at a row; returns the row behind it. */
+  private int appendBlock(Lane own, int first) {
+    int count = own.fill(first);
+    writeBlock(own.vectors, 0, count);
+    return first + count;
+  }
+
+  /** Appends a row group for each lane, from a row on; returns the row behind them. */
+  private int appendGroups(List<Lane> lanes, int first, Crew crew) {
+    long bytesMax = GROUP_BYTES / lanes.size();
+    crew.deal(lanes.size(), i -> lanes.get(i).encode(first + i * GROUP_ROWS, bytesMax));
+    int done = first;
+    for (Lane lane : lanes) {
+      int end = (int) Math.min(lane.rowCount, (long) done + GROUP_ROWS);
+      done = Math.min(end, done + lane.group.blockCount() * BlockLimits.BLOCK_ROWS_MAX);
+      write(lane.group);
+      // The rest of a group that proved too large to hold beside the others.
+      while (done < end) {
+        done = appendBlock(lanes.getFirst(), done);
+      }
+      write(group);
+    }
+    return done;
+  }
+
+  /** What one thread needs to encode blocks. */
+  private final class Lane {
+    private final Blocks source;
+    private final int rowCount;
+    private final RowGroup group;
+    private final Vector[] vectors;
+
+    Lane(Blocks source, int rowCount, RowGroup group) {
+      this.source = source;
+      this.rowCount = rowCount;
+      this.group = group;
+      this.vectors = vectorsOf(Math.min(rowCount, BlockLimits.BLOCK_ROWS_MAX));
+    }
+
+    /** Reads the block that begins at a row; returns its rows. */
+    int fill(int first) {
+      int count = Math.min(BlockLimits.BLOCK_ROWS_MAX, rowCount - first);
+      for (Vector vector : vectors) {
+        vector.clear();
+      }
+      source.fill(first, count, vectors);
+      return count;
+    }
+
+    /** Encodes the row group that begins at a row, until it has so many bytes. */
+    void encode(int first, long bytesMax) {
+      int end = (int) Math.min(rowCount, (long) first + GROUP_ROWS);
+      for (int row = first; row < end && group.bytes() < bytesMax; ) {
+        int count = fill(row);
+        group.add(vectors, 0, count);
+        row += count;
+      }
+    }
   }
 
   /** Ends the current block early, such as where a long series begins. */
@@ -157,7 +241,7 @@ public final class SegmentWriter implements AutoCloseable {
 
   /** Rows appended so far. */
   public long rowCount() {
-    return rows + pendingRows;
+    return rows + group.rowCount() + pendingRows;
   }
 
   /** Heap that the rows take which wait for their block to be full. */
@@ -174,53 +258,21 @@ public final class SegmentWriter implements AutoCloseable {
 
   private void writeBlock(Vector[] vectors, int from, int count) {
     Invariant.check(!isFinished && !isClosed, "append to a finished segment");
-    Invariant.check(count <= BlockLimits.BLOCK_ROWS_MAX, "too many rows in a block");
-    long groupBytes = 0;
-    int[] borders = null;
-    for (int c = 0; c < groupBuffers.length; c++) {
-      Invariant.check(vectors[c].kind() == columns.get(c).kind(), "kind of a column");
-      EncodeBuffer buffer = groupBuffers[c];
-      int start = buffer.size();
-      encoder.setLookedUp(isLookedUp[c]);
-      BlockCodec codec = encoder.encode(vectors[c], from, count, buffer);
-      if (series != null
-          && !encoder.hasShortDecimals()
-          && SeriesPieces.mayGain(vectors[c], count, buffer.size() - start)) {
-        borders = borders == null ? series.find(vectors, from, from + count) : borders;
-        if (borders.length > 2 && pieces().replace(c, vectors[c], borders, buffer, start)) {
-          codec = BlockCodec.PIECES;
-        }
+    group.add(vectors, from, count);
+    if (group.blockCount() == directory.groupBlocksMax() || group.bytes() >= GROUP_BYTES) {
+      write(group);
+    }
+  }
+
+  private void write(RowGroup blocks) {
+    if (blocks.blockCount() > 0) {
+      directory.add(blocks, fileBytes);
+      rows += blocks.rowCount();
+      for (int c = 0; c < columns.size(); c++) {
+        write(blocks.buffer(c));
       }
-      int length = buffer.size() - start;
-      buffer.align(SegmentFormat.BLOCK_ALIGNMENT);
-      int crc = Crc.of(buffer.array(), start, buffer.size() - start);
-      ColumnStatistics statistics = directory.column(c);
-      int entry = directory.entry();
-      StatisticsCollector.collect(vectors[c], from, count, encoder, statistics, entry);
-      statistics.setCodec(entry, codec);
-      statistics.setLocation(entry, start, length, crc);
-      groupBytes += buffer.size();
+      blocks.clear();
     }
-    rows += count;
-    if (directory.endBlock(count) || groupBytes >= GROUP_BYTES) {
-      writeRowGroup();
-    }
-  }
-
-  private SeriesPieces pieces() {
-    if (pieces == null) {
-      pieces = new SeriesPieces(columns.size());
-    }
-    return pieces;
-  }
-
-  private void writeRowGroup() {
-    for (int c = 0; c < groupBuffers.length; c++) {
-      directory.placeGroup(c, fileBytes);
-      write(groupBuffers[c]);
-      groupBuffers[c].reset();
-    }
-    directory.endGroup();
   }
 
   private void write(EncodeBuffer buffer) {
@@ -245,7 +297,7 @@ public final class SegmentWriter implements AutoCloseable {
   public SegmentSummary finish() {
     Invariant.check(rowCount() > 0, "a segment without rows");
     endBlock();
-    writeRowGroup();
+    write(group);
     var footer = new EncodeBuffer(256);
     writeSections(footer);
     isFinished = true;
@@ -261,6 +313,7 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   private void writeSections(EncodeBuffer footer) {
+    ColumnEncoder encoder = group.encoder();
     encoder.setLookedUp(false);
     encoder.setDense(false);
     var table = new ArrayList<SectionEntry>();

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.FileStore;
@@ -37,6 +38,7 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.codec.BlockRows;
 
 class SegmentTest {
 
@@ -335,7 +337,13 @@ class SegmentTest {
     }
     try (var writer = new SegmentWriter(files, PATH, meta(99, 101), COLUMNS, /* isDense= */ true)) {
       writer.append(vectors, 0, 0, 7);
-      writer.appendBlock(vectors, 1000, 0, csns);
+      SegmentWriter.Blocks blocks =
+          (first, count, target) -> {
+            for (int c = 0; c < target.length; c++) {
+              BlockRows.copy(vectors[c], first, target[c], 0, count);
+            }
+          };
+      writer.appendBlocks(1000, blocks, 0, csns, Crew.NONE);
       writer.append(vectors, 1000, 2000, 99);
       writer.finish();
     }

@@ -2,10 +2,9 @@ package org.orrery.storage.chunk.seal;
 
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
-import org.orrery.data.Vector;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.HotView;
@@ -32,8 +31,16 @@ public final class Sealer {
 
   private final SegmentFiles files;
   private final GcHorizon horizon;
+  private final Crew crew;
 
+  /** A sealer that works on its caller's thread alone. */
   public Sealer(SegmentFiles files, GcHorizon horizon) {
+    this(files, horizon, Crew.NONE);
+  }
+
+  /** A sealer whose crew shares the encoding of large segments. */
+  public Sealer(SegmentFiles files, GcHorizon horizon, Crew crew) {
+    this.crew = crew;
     this.files = files;
     this.horizon = horizon;
   }
@@ -77,10 +84,13 @@ public final class Sealer {
             meta,
             frozen.schema(),
             () -> List.of(names),
-            writer -> {
-              HotRows rows = table.rows();
-              writeRows(rows, frozen.schema(), order, csns, csnMax, writer);
-            });
+            writer ->
+                writer.appendBlocks(
+                    order.length,
+                    blocksOf(table.rows(), frozen.schema(), order),
+                    csnMax,
+                    csns,
+                    crew));
     SealedRows rows = files.indexed(meta, file, frozen.schema());
     return new SealedHot(frozen, file, rows, ordinals, csns == null ? null : rows.storedVersions());
   }
@@ -111,7 +121,9 @@ public final class Sealer {
             meta,
             part.schema(),
             List::of,
-            writer -> writeRows(part.rows(), part.schema(), order, null, id, writer));
+            writer ->
+                writer.appendBlocks(
+                    order.length, blocksOf(part.rows(), part.schema(), order), id, null, crew));
     return new SealedStaged(
         frozen,
         file,
@@ -176,36 +188,17 @@ public final class Sealer {
     return csns;
   }
 
-  /**
-   * Writes rows in an order.
-   *
-   * @param csns commits of the rows in that order; null when {@code csnMax} stands for all
-   */
-  static void writeRows(
-      HotRows rows,
-      TableSchema schema,
-      int[] order,
-      long @Nullable [] csns,
-      long csnMax,
-      SegmentWriter writer) {
+  /** Rows in an order. */
+  static SegmentWriter.Blocks blocksOf(HotRows rows, TableSchema schema, int[] order) {
     List<ColumnSchema> columns = schema.columns();
-    var vectors = new Vector[columns.size()];
-    for (int i = 0; i < vectors.length; i++) {
-      int rowsMax = Math.min(Batch.ROWS_MAX, order.length);
-      vectors[i] = Vector.allocate(columns.get(i).kind(), rowsMax);
-    }
-    for (int from = 0; from < order.length; from += Batch.ROWS_MAX) {
-      int count = Math.min(Batch.ROWS_MAX, order.length - from);
-      for (int i = 0; i < vectors.length; i++) {
+    return (first, count, target) -> {
+      for (int i = 0; i < target.length; i++) {
         HotColumn column = rows.column(columns.get(i).columnId());
-        vectors[i].clear();
         if (column == null) {
           throw Invariant.broken("column of a frozen hot table is gone");
         }
-        column.gather(order, from, count, vectors[i]);
+        column.gather(order, first, count, target[i]);
       }
-      long[] begun = csns == null ? null : Arrays.copyOfRange(csns, from, from + count);
-      writer.appendBlock(vectors, count, csnMax, begun);
-    }
+    };
   }
 }

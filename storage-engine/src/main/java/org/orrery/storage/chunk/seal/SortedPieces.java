@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import org.orrery.base.actor.Crew;
 import org.orrery.data.Batch;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentFiles;
@@ -106,8 +107,12 @@ final class SortedPieces implements AutoCloseable {
             input.schema(),
             List::of,
             writer ->
-                Sealer.writeRows(
-                    rows, input.schema(), sorted, null, segment.file().maxCsn(), writer));
+                writer.appendBlocks(
+                    sorted.length,
+                    Sealer.blocksOf(rows, input.schema(), sorted),
+                    segment.file().maxCsn(),
+                    null,
+                    Crew.NONE));
     SealedRows written = files.open(input.chunkId(), file);
     pieces.add(written);
     int[] from = new int[sorted.length];
