@@ -307,9 +307,7 @@ public final class SqlEngine implements Engine {
 
   @Override
   public long activeSessions() {
-    return sql.sessions().activities().stream()
-        .filter(each -> each.state() == SessionActivity.State.ACTIVE)
-        .count();
+    return sql.sessions().activeCount();
   }
 
   @Override

@@ -15,16 +15,10 @@ final class CopyBinaryReader extends CopyReader {
 
   private static final int CRITICAL_FLAGS = 0xffff_0000;
 
-  private int position;
   private boolean isDone;
 
   CopyBinaryReader(String tableName, List<CopyColumn> columns, CopyBuffer buffer) {
     super(tableName, columns, buffer);
-  }
-
-  @Override
-  void startBatch() {
-    buffer.keepFrom(position);
   }
 
   /** Makes sure that {@code count} more bytes are there; false at the end of the data. */

@@ -2,8 +2,11 @@ package org.orrery.sql.copy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.pgwire.spi.ResultSink.CopyInput;
 
 /**
@@ -16,13 +19,55 @@ final class CopyBuffer {
   static final int BYTES_MAX = 1 << 30;
 
   private final CopyInput source;
-  private byte[] data = new byte[1 << 16];
+  private byte[] data;
   private int limit;
   private int keepFrom;
   private boolean isEnd;
+  private long received;
+
+  /** What {@link #moreAhead} has met. */
+  private @Nullable OrreryException failure;
 
   CopyBuffer(CopyInput source) {
     this.source = source;
+    this.data = new byte[1 << 16];
+  }
+
+  /** These bytes and no more. */
+  CopyBuffer(byte[] all) {
+    this.source = () -> null;
+    this.data = all;
+    this.limit = all.length;
+    this.isEnd = true;
+  }
+
+  /** How many bytes have come from the source. */
+  long received() {
+    return received;
+  }
+
+  boolean mayHaveMore() {
+    return !isEnd && failure == null;
+  }
+
+  /** {@link #more} before earlier rows are done with. An error waits for those rows. */
+  int moreAhead() {
+    try {
+      return more();
+    } catch (OrreryException e) {
+      failure = e;
+      return 0;
+    }
+  }
+
+  /** Begins again with some texts, which the bytes from a position on follow. */
+  void putBack(List<byte[]> texts, int position) {
+    var all = new ByteSink(texts.stream().mapToInt(each -> each.length).sum() + limit - position);
+    texts.forEach(each -> all.writeBytes(each, 0, each.length));
+    all.writeBytes(data, position, limit - position);
+    data = all.array();
+    limit = all.length();
+    keepFrom = 0;
   }
 
   byte[] data() {
@@ -52,11 +97,12 @@ final class CopyBuffer {
     if (isEnd) {
       return 0;
     }
-    byte[] piece = source.next();
+    byte[] piece = next();
     if (piece == null) {
       isEnd = true;
       return 0;
     }
+    received += piece.length;
     int moved = 0;
     if (data.length - limit < piece.length) {
       moved = keepFrom;
@@ -110,8 +156,15 @@ final class CopyBuffer {
   /** Reads what the client still sends, to its end. */
   void drain() {
     while (!isEnd) {
-      isEnd = source.next() == null;
+      isEnd = next() == null;
     }
+  }
+
+  private byte @Nullable [] next() {
+    if (failure != null) {
+      throw failure;
+    }
+    return source.next();
   }
 
   /** Bytes as text, cut at 100 characters as in PostgreSQL's messages. */

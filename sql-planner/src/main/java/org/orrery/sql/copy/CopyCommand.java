@@ -174,11 +174,9 @@ public final class CopyCommand {
       CopyInput _ = source.begin(isBinary, columns.size());
       throw e;
     }
-    CopyInput data =
-        encoding.decoded(
-            source.begin(
-                isBinary, columns.size(), () -> writer.recipe(options, format()).encode()));
-    return writer.run(CopyReader.of(shown, columns, data, options), data);
+    Supplier<byte @Nullable []> recipe = () -> writer.recipe(options, format()).encode();
+    CopyInput data = encoding.decoded(source.begin(isBinary, columns.size(), recipe));
+    return writer.run(CopyReader.of(shown, columns, data, options), data, recipe);
   }
 
   /** COPY FROM. Rows for the extension's catalog are part of the load of a dump. */

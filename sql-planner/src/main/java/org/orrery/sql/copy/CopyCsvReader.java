@@ -28,7 +28,6 @@ final class CopyCsvReader extends CopyReader {
   /** The columns, for {@link CopyColumn#readPlain}; none when the options forbid that. */
   private final CopyColumn[] plain;
 
-  private int position;
   private boolean wasQuoted;
   private boolean inQuotes;
   private boolean isAscii;
@@ -51,11 +50,6 @@ final class CopyCsvReader extends CopyReader {
       forceNotNull[i] = options.forceNotNull().contains(columns.get(i).name());
       forceNull[i] = options.forceNull().contains(columns.get(i).name());
     }
-  }
-
-  @Override
-  void startBatch() {
-    buffer.keepFrom(position);
   }
 
   @Override

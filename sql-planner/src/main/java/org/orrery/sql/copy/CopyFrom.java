@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -27,6 +28,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.write.BatchViews;
 import org.orrery.sql.exec.write.Write;
+import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.session.PlanningAccess;
 import org.orrery.sql.session.StatementPlanner.TableExpressions;
 import org.orrery.storage.api.schema.TableSchema;
@@ -149,13 +151,26 @@ final class CopyFrom {
     return plan.target().triggered() == null && plan.target().tree() == null;
   }
 
-  /** Reads to the end; the number of rows that were written. */
-  long run(CopyReader reader, CopyInput source) {
+  /**
+   * Reads to the end; the number of rows that were written.
+   *
+   * @param recipe encodes the {@link #recipe}
+   */
+  long run(CopyReader reader, CopyInput source, Supplier<byte @Nullable []> recipe) {
     var packed = new PackedRows(source, reader, keepsValues());
     try (context;
-        var write = new Write(plan, context, compiler)) {
+        var write = new Write(plan, context, compiler);
+        var ahead =
+            new PiecesAhead(
+                reader,
+                packed,
+                recipe,
+                context.scheduler().compute(),
+                this::freeThreads,
+                PiecesAhead.PIECE_BYTES)) {
       long written =
-          ((LongVector) write.run(() -> readAll(write, reader, packed)).columnOf(0, 0)).getLong(0);
+          ((LongVector) write.run(() -> readAll(write, reader, packed, ahead)).columnOf(0, 0))
+              .getLong(0);
       write.reportAppended(true);
       // PostgreSQL counts the rows that INSTEAD OF triggers leave out, too.
       return plan.target().isWrittenByTriggers() ? wantedCount : written;
@@ -164,12 +179,18 @@ final class CopyFrom {
     }
   }
 
-  private void readAll(Write write, CopyReader reader, PackedRows packed) {
+  /** Packing costs more in all than parsing alone, so busy processors are not asked for it. */
+  private int freeThreads() {
+    int others = Math.max(0, context.session(SessionDirectory.class).activeCount() - 1);
+    return context.threadCount() - others;
+  }
+
+  private void readAll(Write write, CopyReader reader, PackedRows packed, PiecesAhead ahead) {
     while (true) {
       context.checkCancelled();
       boolean isAny;
       try {
-        isAny = packed.read() || reader.read();
+        isAny = packed.read() || ahead.read() || reader.read();
       } catch (OrreryException e) {
         // Rows before the bad one come first, as they would one by one.
         writeRead(write, reader, packed);

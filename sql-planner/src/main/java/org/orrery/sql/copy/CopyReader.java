@@ -29,6 +29,12 @@ public abstract class CopyReader {
   final List<CopyColumn> columns;
   final CopyBuffer buffer;
 
+  /** Where the next row begins in the buffer. */
+  int position;
+
+  /** Whether the buffer has {@linkplain #ofLines some whole lines} and no more. */
+  private boolean isOfLines;
+
   /** Rows in the batch. */
   int rowCount;
 
@@ -51,7 +57,19 @@ public abstract class CopyReader {
   /** The reader of the options' format. */
   public static CopyReader of(
       String tableName, List<CopyColumn> columns, CopyInput source, CopyOptions options) {
-    var buffer = new CopyBuffer(source);
+    return of(tableName, columns, new CopyBuffer(source), options);
+  }
+
+  /** A reader of whole lines from the middle of the data, which it numbers from 1 on. */
+  static CopyReader ofLines(List<CopyColumn> columns, byte[] lines, CopyOptions options) {
+    CopyReader reader = of("", columns, new CopyBuffer(lines), options);
+    reader.isOfLines = true;
+    reader.isHeaderRead = true;
+    return reader;
+  }
+
+  private static CopyReader of(
+      String tableName, List<CopyColumn> columns, CopyBuffer buffer, CopyOptions options) {
     return switch (options.format()) {
       case TEXT -> new CopyTextReader(tableName, columns, buffer, options);
       case CSV -> new CopyCsvReader(tableName, columns, buffer, options);
@@ -67,8 +85,8 @@ public abstract class CopyReader {
   public final boolean read() {
     columns.forEach(CopyColumn::reset);
     rowCount = 0;
-    startBatch();
-    while (rowCount < Batch.ROWS_MAX && !isLarge() && readRow()) {
+    buffer.keepFrom(position);
+    while (rowCount < Batch.ROWS_MAX && !isLarge() && !areLinesRead() && readRow()) {
       rowCount++;
     }
     return rowCount > 0;
@@ -77,6 +95,11 @@ public abstract class CopyReader {
   /** The rows that were read last. */
   final Batch batch() {
     return new Batch(columns.stream().map(CopyColumn::vector).toArray(Vector[]::new), rowCount);
+  }
+
+  /** Looking for a further row would count a further line. */
+  private boolean areLinesRead() {
+    return isOfLines && position == buffer.limit();
   }
 
   private boolean isLarge() {
@@ -92,9 +115,6 @@ public abstract class CopyReader {
   final void lineEnd(int number) {
     lineEnd = LINE_ENDS.get(number);
   }
-
-  /** The batch begins at the current place. */
-  abstract void startBatch();
 
   /** Reads one row; false at the end. */
   abstract boolean readRow();

@@ -28,7 +28,6 @@ final class CopyTextReader extends CopyReader {
   /** The columns, for {@link CopyColumn#readPlain}; none when the options forbid that. */
   private final CopyColumn[] plain;
 
-  private int position;
   private boolean isDone;
 
   /** End of the row's content, before its line end. */
@@ -46,11 +45,6 @@ final class CopyTextReader extends CopyReader {
     this.header = options.header();
     this.width = columns.size();
     this.plain = hasPlainNumbers(options) ? columns.toArray(CopyColumn[]::new) : new CopyColumn[0];
-  }
-
-  @Override
-  void startBatch() {
-    buffer.keepFrom(position);
   }
 
   @Override

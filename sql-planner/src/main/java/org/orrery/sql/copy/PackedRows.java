@@ -31,6 +31,8 @@ final class PackedRows {
   /** The present batch, positioned at its texts; null when the reader has parsed the rows. */
   private @Nullable ByteBuffer texts;
 
+  private long lineBefore;
+
   /**
    * Batches that come before the text of a reader.
    *
@@ -78,7 +80,7 @@ final class PackedRows {
       return false;
     }
     try {
-      unpack(batch);
+      unpack(batch, 0);
     } catch (BufferUnderflowException e) {
       throw OrreryException.of(SqlState.DATA_CORRUPTED, "rows from another node are cut short")
           .causedBy(e);
@@ -86,7 +88,9 @@ final class PackedRows {
     return true;
   }
 
-  private void unpack(byte[] batch) {
+  /** Puts a batch into the reader whose lines are numbered from behind some line on. */
+  void unpack(byte[] batch, long lineBefore) {
+    this.lineBefore = lineBefore;
     ColumnBlocks.Reader decoder = blocks == null ? new ColumnBlocks.Reader() : blocks;
     blocks = decoder;
     ByteBuffer bytes = ByteBuffer.wrap(batch);
@@ -94,7 +98,7 @@ final class PackedRows {
     if (rowCount < 1 || rowCount > Batch.ROWS_MAX) {
       throw OrreryException.of(SqlState.DATA_CORRUPTED, "%d rows from another node", rowCount);
     }
-    reader.line = bytes.getLong();
+    reader.line = lineBefore + bytes.getLong();
     reader.lineEnd(bytes.get() & LINE_END_MASK);
     reader.isHeaderRead = true;
     for (CopyColumn column : reader.columns) {
@@ -116,7 +120,7 @@ final class PackedRows {
     }
     ByteBuffer rest = texts.duplicate();
     for (int at = 0; rest.remaining() >= Long.BYTES + Short.BYTES; at++) {
-      long line = rest.getLong();
+      long line = lineBefore + rest.getLong();
       var text = new byte[Math.clamp(rest.getShort(), 0, rest.remaining())];
       rest.get(text);
       if (at == row) {

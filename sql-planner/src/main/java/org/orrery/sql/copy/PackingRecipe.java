@@ -123,6 +123,11 @@ record PackingRecipe(
     return new PackingRecipe(options, settings, columns, required, showsRows, isLogged, space);
   }
 
+  /** A new cutter of batches; null when rows keep their order. */
+  @Nullable SpaceParts spaceParts() {
+    return space == null ? null : new SpaceParts(space, columns);
+  }
+
   /** Whether the session may refuse any row of the batch that the columns hold. */
   boolean mayRefuse() {
     return showsRows

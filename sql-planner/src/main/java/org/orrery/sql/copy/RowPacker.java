@@ -52,8 +52,7 @@ public final class RowPacker implements CopyPacker {
     CopyReader reader = CopyReader.of("", known.columns(), input, known.options());
     var blocks = new ColumnBlocks.Writer();
     long packedBytes = 0;
-    SpaceParts space =
-        known.space() == null ? null : new SpaceParts(known.space(), known.columns());
+    SpaceParts space = known.spaceParts();
     for (List<byte[]> parts = next(reader, known, space, blocks);
         !parts.isEmpty();
         parts = next(reader, known, space, blocks)) {
@@ -83,7 +82,7 @@ public final class RowPacker implements CopyPacker {
   }
 
   /** All parts of the next batch; none at the end, and when the session has to go on. */
-  private static List<byte[]> next(
+  static List<byte[]> next(
       CopyReader reader,
       PackingRecipe recipe,
       @Nullable SpaceParts space,

@@ -9,6 +9,12 @@ public interface SessionDirectory {
   /** What every session does now, by process id. */
   List<SessionActivity> activities();
 
+  /** How many run a statement now. */
+  default int activeCount() {
+    return (int)
+        activities().stream().filter(each -> each.state() == SessionActivity.State.ACTIVE).count();
+  }
+
   /** What one does; null when there is none. */
   @Nullable SessionActivity activity(int processId);
 
