@@ -1,17 +1,21 @@
 package org.orrery.cluster;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.storage.chunk.Chunk;
 
-/** Builds the indexes of a table's chunks side by side, since a small chunk mostly costs syncs. */
+/**
+ * Builds the indexes of a table's segments side by side. Small ones mostly cost syncs, so there may
+ * be more threads than processors.
+ */
 final class IndexBuilding {
 
   private static final int THREADS_MAX = 4;
@@ -19,31 +23,56 @@ final class IndexBuilding {
   /** A thread sorts up to 64 MiB of keys at a time, which must be a small part of the heap. */
   private static final long THREAD_HEAP_BYTES = 384L << 20;
 
-  private IndexBuilding() {}
+  private final Queue<Chunk> chunks;
+  private final Function<Chunk, List<Runnable>> jobsOf;
+  private final Queue<Runnable> jobs = new ArrayDeque<>();
 
-  /** Builds on this thread and some others. A failure stops all, and is thrown once they rest. */
-  static void run(List<Chunk> chunks, Scheduler scheduler, Consumer<Chunk> build) {
-    Queue<Chunk> left = new ConcurrentLinkedQueue<>(chunks);
-    Runnable work =
-        () -> {
-          try {
-            for (Chunk chunk = left.poll(); chunk != null; chunk = left.poll()) {
-              build.accept(chunk);
-            }
-          } finally {
-            left.clear();
-          }
-        };
+  private IndexBuilding(List<Chunk> chunks, Function<Chunk, List<Runnable>> jobsOf) {
+    this.chunks = new ArrayDeque<>(chunks);
+    this.jobsOf = jobsOf;
+  }
+
+  /**
+   * Builds on this thread and some others. A failure stops all, and is thrown once they rest.
+   *
+   * @param jobsOf asked when a chunk's turn has come, by one thread at a time; must not wait
+   */
+  static void run(List<Chunk> chunks, Scheduler scheduler, Function<Chunk, List<Runnable>> jobsOf) {
+    var building = new IndexBuilding(chunks, jobsOf);
+    long segments = chunks.stream().mapToLong(each -> each.version().segments().length).sum();
     int threads = Math.clamp(HeapGuard.divisibleBytes() / THREAD_HEAP_BYTES, 1, THREADS_MAX);
     List<CompletableFuture<Void>> others = new ArrayList<>();
     try {
-      for (int i = 1; i < Math.min(threads, chunks.size()); i++) {
-        others.add(CompletableFuture.runAsync(work, body -> scheduler.spawn("index", body)));
+      for (int i = 1; i < Math.min(threads, Math.max(chunks.size(), segments)); i++) {
+        others.add(
+            CompletableFuture.runAsync(building::work, body -> scheduler.spawn("index", body)));
       }
-      work.run();
+      building.work();
     } finally {
       others.forEach(each -> each.exceptionally(_ -> null).join());
     }
     others.forEach(Proposals::await);
+  }
+
+  private void work() {
+    try {
+      for (Runnable job = next(); job != null; job = next()) {
+        job.run();
+      }
+    } finally {
+      dropRest();
+    }
+  }
+
+  private synchronized @Nullable Runnable next() {
+    while (jobs.isEmpty() && !chunks.isEmpty()) {
+      jobs.addAll(jobsOf.apply(chunks.remove()));
+    }
+    return jobs.poll();
+  }
+
+  private synchronized void dropRest() {
+    chunks.clear();
+    jobs.clear();
   }
 }

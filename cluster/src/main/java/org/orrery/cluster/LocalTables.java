@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -359,33 +357,32 @@ final class LocalTables implements TableAccess {
 
   @Override
   public void buildIndexes(TableSchema schema, Runnable checkCancelled) {
-    Runnable beforeSegment = withRoom(checkCancelled);
-    Queue<Chunk> sealing = new ConcurrentLinkedQueue<>();
+    Runnable check = withRoom(checkCancelled);
+    var sealing = new ArrayList<Chunk>();
     IndexBuilding.run(
         chunksOf(schema.storageId()),
         scheduler,
         chunk -> {
           boolean wasSealing = chunk.version().isSealing();
-          chunk.buildIndexes(schema, beforeSegment);
+          List<Runnable> jobs = chunk.indexBuilds(schema, check);
           if (wasSealing || chunk.version().isSealing()) {
             sealing.add(chunk);
           }
+          return jobs;
         });
     if (!sealing.isEmpty()) {
       // A segment that is being written, as after a load, was begun without the index.
       maintenance.betweenRounds(() -> {}, checkCancelled);
       sealing.forEach(chunk -> finishSealing(chunk, checkCancelled));
-      sealing.forEach(chunk -> chunk.buildIndexes(schema, beforeSegment));
+      IndexBuilding.run(sealing, scheduler, chunk -> chunk.indexBuilds(schema, check));
     }
   }
 
   @Override
   public void renewIndexes(TableSchema schema, Runnable checkCancelled) {
-    Runnable beforeSegment = withRoom(checkCancelled);
+    Runnable check = withRoom(checkCancelled);
     IndexBuilding.run(
-        chunksOf(schema.storageId()),
-        scheduler,
-        chunk -> chunk.renewIndexes(schema, beforeSegment));
+        chunksOf(schema.storageId()), scheduler, chunk -> chunk.indexRenewals(schema, check));
   }
 
   /** A check that also refuses to go on while the disk is nearly full. */

@@ -108,7 +108,7 @@ public interface TableAccess extends ChunkLookup {
    * Builds the indexes of a table's schema for the sealed rows. The schema may be uncommitted.
    * Other rows are indexed when they are sealed, or in the background.
    *
-   * @param checkCancelled throws to stop the work; called before each segment, on any thread
+   * @param checkCancelled throws to stop the work; called often, on any thread
    */
   void buildIndexes(TableSchema schema, Runnable checkCancelled);
 

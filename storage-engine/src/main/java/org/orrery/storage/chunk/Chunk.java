@@ -242,18 +242,19 @@ public final class Chunk implements AutoCloseable {
   // ---------------------------------------------------------------- indexes
 
   /**
-   * Builds the indexes of {@code schema} that the segments lack, and makes them durable.
+   * The jobs that build the indexes of {@code schema} which the segments lack, and make them
+   * durable. They may run side by side, and fail with {@code 53100}, {@code 58030}, or {@code
+   * XX001} when a segment is damaged.
    *
-   * @param beforeSegment may throw to stop the work
-   * @throws OrreryException {@code 53100}, {@code 58030}; {@code XX001} when a segment is damaged
+   * @param check may throw to stop the work
    */
-  public void buildIndexes(TableSchema schema, Runnable beforeSegment) {
-    indexes.build(version, schema, beforeSegment);
+  public List<Runnable> indexBuilds(TableSchema schema, Runnable check) {
+    return indexes.builds(version, schema, check);
   }
 
-  /** Writes the files that the segments have of the indexes of {@code schema} anew. */
-  public void renewIndexes(TableSchema schema, Runnable beforeSegment) {
-    SegmentIndexes.renew(version.segments(), schema, beforeSegment);
+  /** Such jobs that write anew the files which the segments have of these indexes. */
+  public List<Runnable> indexRenewals(TableSchema schema, Runnable check) {
+    return SegmentIndexes.renewals(version.segments(), schema, check).toList();
   }
 
   /** Notes that segments lack an index of {@code schema} that is needed. */

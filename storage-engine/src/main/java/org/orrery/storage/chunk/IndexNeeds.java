@@ -20,10 +20,10 @@ final class IndexNeeds {
 
   private volatile @Nullable TableSchema missed;
 
-  /** Builds the indexes that a schema wants and the segments lack, durably. */
-  void build(ChunkVersion version, TableSchema schema, Runnable beforeSegment) {
+  /** The jobs that build the indexes which a schema wants and the segments lack, durably. */
+  List<Runnable> builds(ChunkVersion version, TableSchema schema, Runnable check) {
     learn(schema);
-    version.buildIndexes(schema, beforeSegment);
+    return version.indexBuilds(schema, check);
   }
 
   private void learn(TableSchema schema) {
@@ -44,7 +44,7 @@ final class IndexNeeds {
     TableSchema schema = missed;
     if (schema != null) {
       missed = null;
-      build(version, schema, () -> {});
+      builds(version, schema, () -> {}).forEach(Runnable::run);
     }
   }
 

@@ -66,6 +66,7 @@ public final class SegmentWriter implements AutoCloseable {
   private final DirectoryBuilder directory;
   private final SegmentVersions versions = new SegmentVersions();
   private int pendingRows;
+  private Runnable check = () -> {};
   private final CRC32C checksum = new CRC32C();
   private long fileBytes;
   private long rows;
@@ -105,6 +106,11 @@ public final class SegmentWriter implements AutoCloseable {
     for (int c = 0; c < columns.size(); c++) {
       isLookedUp[c] = !meta.isSortedBy(columns.get(c).columnId());
     }
+  }
+
+  /** Has {@link #append} run a check before each block, which may throw to stop the work. */
+  public void checkBy(Runnable newCheck) {
+    check = newCheck;
   }
 
   /** Appends rows [from, from + rowCount) of vectors, all begun by one commit. */
@@ -258,6 +264,7 @@ public final class SegmentWriter implements AutoCloseable {
 
   private void writeBlock(Vector[] vectors, int from, int count) {
     Invariant.check(!isFinished && !isClosed, "append to a finished segment");
+    check.run();
     group.add(vectors, from, count);
     if (group.blockCount() == directory.groupBlocksMax() || group.bytes() >= GROUP_BYTES) {
       write(group);

@@ -239,7 +239,10 @@ class CompactionTest {
     addSegment(0, 3000);
     addSegment(3000, 3000);
     MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
-    shard.chunk.buildIndexes(Tables.CPU.indexedBy(List.of(List.of(3))), () -> {});
+    shard
+        .chunk
+        .indexBuilds(Tables.CPU.indexedBy(List.of(List.of(3))), () -> {})
+        .forEach(Runnable::run);
 
     shard.publish(shard.merge(input), 50);
 

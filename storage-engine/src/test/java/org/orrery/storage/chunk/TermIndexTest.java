@@ -151,7 +151,7 @@ class TermIndexTest {
     checkAll();
 
     shard.seal(10);
-    shard.chunk.buildIndexes(indexed(), () -> {});
+    shard.chunk.indexBuilds(indexed(), () -> {}).forEach(Runnable::run);
     fill(1500);
 
     checkAll();
@@ -181,7 +181,7 @@ class TermIndexTest {
   @Test
   void aSegmentThatIsWrittenAfterAnIndexWasCreatedHasTheIndex() throws IOException {
     fill(ROWS);
-    shard.chunk.buildIndexes(indexed(), () -> {});
+    shard.chunk.indexBuilds(indexed(), () -> {}).forEach(Runnable::run);
 
     shard.seal(10);
 
@@ -199,7 +199,7 @@ class TermIndexTest {
     var batch = Tables.batch(rows);
     shard.apply((chunk, index) -> chunk.applyAppend(index, 10, batch));
     shard.seal(10);
-    shard.chunk.buildIndexes(indexed(), () -> {});
+    shard.chunk.indexBuilds(indexed(), () -> {}).forEach(Runnable::run);
     assertThat(found("word17")).isEmpty();
   }
 }

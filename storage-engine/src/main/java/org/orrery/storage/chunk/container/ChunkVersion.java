@@ -3,6 +3,7 @@ package org.orrery.storage.chunk.container;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
@@ -71,10 +72,10 @@ public record ChunkVersion(
     return new ChunkVersion(schema, folded, tables, staged, pending, translations);
   }
 
-  /** Builds the indexes of {@code schema} that the rows lack. */
-  public void buildIndexes(TableSchema schema, Runnable beforeSegment) {
-    SegmentIndexes.build(segments, schema, beforeSegment);
-    HotIndexes.build(hot, schema);
+  /** The jobs that build the indexes of {@code schema} which the rows lack. */
+  public List<Runnable> indexBuilds(TableSchema schema, Runnable check) {
+    Runnable ofHot = () -> HotIndexes.build(hot, schema);
+    return Stream.concat(SegmentIndexes.builds(segments, schema, check), Stream.of(ofHot)).toList();
   }
 
   public HotView active() {

@@ -282,37 +282,38 @@ public final class SegmentIndexes {
   }
 
   /**
-   * Builds the missing indexes of segments, durably.
+   * For each segment the work that builds its missing indexes, durably. It fails as {@link #build}
+   * does.
    *
-   * @throws OrreryException {@code 53100} or {@code 58030} when a file cannot be written, {@code
-   *     XX001} when a segment is damaged and nobody knew
+   * @param check runs before each segment and each block of a file, and may throw to stop the work
    */
-  static void build(SegmentView[] segments, TableSchema schema, Runnable beforeSegment) {
-    for (SegmentView segment : segments) {
-      beforeSegment.run();
-      if (!segment.rows().isDamaged()) {
-        build(segment.rows(), schema);
-      }
-    }
+  static Stream<Runnable> builds(SegmentView[] segments, TableSchema schema, Runnable check) {
+    return jobs(segments, check, rows -> build(rows, schema, check));
   }
 
   /**
-   * Writes the files that segments have of a schema's indexes anew, durably. Each file serves until
-   * its successor is whole.
-   *
-   * @throws OrreryException as {@link #build(SegmentView[], TableSchema, Runnable)} does
+   * As {@link #builds}, but the files that there are get written anew. Each serves until its
+   * successor is whole.
    */
-  public static void renew(SegmentView[] segments, TableSchema schema, Runnable beforeSegment) {
-    for (SegmentView segment : segments) {
-      beforeSegment.run();
-      SealedRows rows = segment.rows();
-      SealedRows.Reader reader = rows.isDamaged() ? null : rows.open();
-      if (reader != null) {
-        try (reader) {
-          rows.indexes().renewPresent(rows, schema);
-        }
-      }
-    }
+  public static Stream<Runnable> renewals(
+      SegmentView[] segments, TableSchema schema, Runnable check) {
+    return jobs(
+        segments,
+        check,
+        rows -> whileOpen(rows, () -> rows.indexes().renewPresent(rows, schema, check)));
+  }
+
+  private static Stream<Runnable> jobs(
+      SegmentView[] segments, Runnable check, Consumer<SealedRows> work) {
+    return Arrays.stream(segments)
+        .map(
+            segment ->
+                () -> {
+                  check.run();
+                  if (!segment.rows().isDamaged()) {
+                    work.accept(segment.rows());
+                  }
+                });
   }
 
   /** Removes an index of segments, where it is. Reads nothing: a rollback must not fail. */
@@ -332,11 +333,21 @@ public final class SegmentIndexes {
    *     XX001} when the segment is damaged
    */
   public static void build(SealedRows rows, TableSchema schema) {
-    // Nothing may be asked of a segment that was let go.
-    SealedRows.Reader reader = schema.indexes().isEmpty() ? null : rows.open();
+    build(rows, schema, () -> {});
+  }
+
+  private static void build(SealedRows rows, TableSchema schema, Runnable check) {
+    if (!schema.indexes().isEmpty()) {
+      whileOpen(rows, () -> rows.indexes().buildMissing(rows, schema, check));
+    }
+  }
+
+  /** Nothing may be asked of a segment that was let go. */
+  private static void whileOpen(SealedRows rows, Runnable work) {
+    SealedRows.Reader reader = rows.open();
     if (reader != null) {
       try (reader) {
-        rows.indexes().buildMissing(rows, schema);
+        work.run();
       }
     }
   }
@@ -376,12 +387,12 @@ public final class SegmentIndexes {
     }
   }
 
-  private void buildMissing(SealedRows rows, TableSchema schema) {
+  private void buildMissing(SealedRows rows, TableSchema schema, Runnable check) {
     building.lock();
     try {
       for (List<Integer> columns : wanted(rows, schema)) {
         if (by(columns) == null) {
-          installed(columns, write(rows, schema, columns));
+          installed(columns, write(rows, schema, columns, check));
         }
       }
     } finally {
@@ -389,13 +400,13 @@ public final class SegmentIndexes {
     }
   }
 
-  private void renewPresent(SealedRows rows, TableSchema schema) {
+  private void renewPresent(SealedRows rows, TableSchema schema, Runnable check) {
     building.lock();
     try {
       for (List<Integer> columns : schema.indexes()) {
         // A file that was removed may still be open, and then does not count as missing.
         if (isOf(rows, columns) && (files.exists(path(columns)) || by(columns) != null)) {
-          replace(columns, write(rows, schema, columns));
+          replace(columns, write(rows, schema, columns, check));
         }
       }
     } finally {
@@ -416,7 +427,7 @@ public final class SegmentIndexes {
 
   /** Null when the segment was let go. */
   private @Nullable SegmentIndex write(
-      SealedRows rows, TableSchema schema, List<Integer> columnIds) {
+      SealedRows rows, TableSchema schema, List<Integer> columnIds, Runnable check) {
     SealedRows.Reader reader = rows.open();
     if (reader == null) {
       return null;
@@ -431,11 +442,11 @@ public final class SegmentIndexes {
       SegmentMeta meta = metaOf(rows);
       if (terms == null) {
         var entries = new SegmentIndexWriter(reader, rows.rowCount(), columnIds, kinds);
-        create(temporary, meta, columns, entries::write);
-        temporary = merged(temporary, entries.runsToMerge());
+        create(temporary, meta, columns, check, entries::write);
+        temporary = merged(temporary, entries.runsToMerge(), check);
       } else {
         var entries = new TermIndexWriter(reader, rows.rowCount(), columnIds.getFirst(), terms);
-        create(temporary, meta, columns, entries::write);
+        create(temporary, meta, columns, check, entries::write);
       }
       SegmentIndex index = place(temporary, path, columnIds);
       files.syncNames();
@@ -444,16 +455,21 @@ public final class SegmentIndexes {
   }
 
   private void create(
-      Path path, SegmentMeta meta, List<SegmentColumn> columns, Consumer<SegmentWriter> entries) {
+      Path path,
+      SegmentMeta meta,
+      List<SegmentColumn> columns,
+      Runnable check,
+      Consumer<SegmentWriter> entries) {
     AtomicFiles.delete(files.files(), path);
     try (var writer = new SegmentWriter(files.files(), path, meta, columns, /* isDense= */ false)) {
+      writer.checkBy(check);
       entries.accept(writer);
       writer.finish();
     }
   }
 
   /** Replaces a temporary file with one in which the runs that begin at some blocks are merged. */
-  private Path merged(Path runs, List<Integer> starts) {
+  private Path merged(Path runs, List<Integer> starts, Runnable check) {
     if (starts.isEmpty()) {
       return runs;
     }
@@ -463,6 +479,7 @@ public final class SegmentIndexes {
           merged,
           source.meta(),
           source.columns(),
+          check,
           writer -> IndexRunMerge.merge(source, starts, writer));
     } finally {
       AtomicFiles.delete(files.files(), runs);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -232,7 +233,7 @@ class SegmentIndexTest {
       assertThat(isGone || store.content(index()).length == damaged.length).isTrue();
       if (isGone) {
         var repaired = new ShardDouble(store, shard.log);
-        repaired.chunk.buildIndexes(Tables.CPU, () -> {});
+        repaired.chunk.indexBuilds(Tables.CPU, () -> {}).forEach(Runnable::run);
         repaired.chunk.close();
         repaired.manifest.close();
       } else {
@@ -280,7 +281,7 @@ class SegmentIndexTest {
     byte[] whole = store.content(index());
     store.flipBit(index(), 8 * 5000);
 
-    shard.chunk.renewIndexes(shard.chunk.schema(), () -> {});
+    shard.chunk.indexRenewals(shard.chunk.schema(), () -> {}).forEach(Runnable::run);
 
     assertThat(store.content(index())).isEqualTo(whole);
     assertThat(Tables.rows(shard.chunk, NOW, one(4321))).hasSize(1);
@@ -294,7 +295,7 @@ class SegmentIndexTest {
     byte[] whole = store.content(index());
     store.delete(index());
 
-    shard.chunk.renewIndexes(shard.chunk.schema(), () -> {});
+    shard.chunk.indexRenewals(shard.chunk.schema(), () -> {}).forEach(Runnable::run);
 
     assertThat(store.content(index())).isEqualTo(whole);
   }
@@ -312,10 +313,33 @@ class SegmentIndexTest {
           throw new IllegalStateException("full");
         });
 
-    assertThatThrownBy(() -> interrupted.chunk.renewIndexes(Tables.CPU, () -> {}))
+    assertThatThrownBy(
+            () -> interrupted.chunk.indexRenewals(Tables.CPU, () -> {}).forEach(Runnable::run))
         .hasMessage("full");
 
     assertThat(store.content(index())).isEqualTo(whole);
+  }
+
+  @Test
+  void aCheckStopsTheWorkInsideASegmentAndLeavesNoFile() throws IOException {
+    fill();
+    shard.seal(10);
+    shard.chunk.dropIndex(List.of(3, 1));
+    List<Path> before = store.list(ShardDouble.SEGMENTS);
+    var checks = new AtomicInteger();
+    Runnable third =
+        () -> {
+          if (checks.incrementAndGet() == 3) {
+            throw new IllegalStateException("cancelled");
+          }
+        };
+    List<Runnable> jobs = shard.chunk.indexBuilds(shard.chunk.schema(), third);
+
+    assertThatThrownBy(() -> jobs.forEach(Runnable::run)).hasMessage("cancelled");
+    assertThat(store.list(ShardDouble.SEGMENTS)).isEqualTo(before);
+
+    jobs.forEach(Runnable::run);
+    assertThat(store.list(ShardDouble.SEGMENTS)).contains(index().getFileName());
   }
 
   @Test
@@ -344,7 +368,7 @@ class SegmentIndexTest {
     interrupted.chunk.dropIndex(List.of(3, 1));
     dropping.set(interrupted.chunk::drop);
 
-    interrupted.chunk.buildIndexes(interrupted.chunk.schema(), () -> {});
+    interrupted.chunk.indexBuilds(interrupted.chunk.schema(), () -> {}).forEach(Runnable::run);
 
     assertThat(dropping.get()).isNull();
     assertThat(store.list(ShardDouble.SEGMENTS)).isEmpty();
