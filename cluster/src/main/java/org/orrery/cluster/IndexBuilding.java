@@ -5,16 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Proposals;
 import org.orrery.storage.chunk.Chunk;
+import org.orrery.storage.chunk.container.IndexWork;
 
 /**
  * Builds the indexes of a table's segments side by side. Small ones mostly cost syncs, so there may
- * be more threads than processors.
+ * be more threads than processors. Processors that get no segment help with those of the others.
  */
 final class IndexBuilding {
 
@@ -24,12 +27,26 @@ final class IndexBuilding {
   private static final long THREAD_HEAP_BYTES = 384L << 20;
 
   private final Queue<Chunk> chunks;
-  private final Function<Chunk, List<Runnable>> jobsOf;
+  private final BiFunction<Chunk, IndexWork, List<Runnable>> jobsOf;
   private final Queue<Runnable> jobs = new ArrayDeque<>();
+  private final IndexWork means;
+  private final AtomicInteger working = new AtomicInteger();
 
-  private IndexBuilding(List<Chunk> chunks, Function<Chunk, List<Runnable>> jobsOf) {
+  private IndexBuilding(
+      List<Chunk> chunks,
+      Scheduler scheduler,
+      Runnable check,
+      BiFunction<Chunk, IndexWork, List<Runnable>> jobsOf) {
     this.chunks = new ArrayDeque<>(chunks);
     this.jobsOf = jobsOf;
+    int sorters = Math.min(heapThreads(), scheduler.computeThreads());
+    this.means =
+        new IndexWork(
+            check, new Crew(scheduler.compute(), () -> Math.max(1, sorters / working.get())));
+  }
+
+  private static int heapThreads() {
+    return Math.clamp(HeapGuard.divisibleBytes() / THREAD_HEAP_BYTES, 1, Integer.MAX_VALUE);
   }
 
   /**
@@ -37,13 +54,19 @@ final class IndexBuilding {
    *
    * @param jobsOf asked when a chunk's turn has come, by one thread at a time; must not wait
    */
-  static void run(List<Chunk> chunks, Scheduler scheduler, Function<Chunk, List<Runnable>> jobsOf) {
-    var building = new IndexBuilding(chunks, jobsOf);
+  static void run(
+      List<Chunk> chunks,
+      Scheduler scheduler,
+      Runnable check,
+      BiFunction<Chunk, IndexWork, List<Runnable>> jobsOf) {
+    var building = new IndexBuilding(chunks, scheduler, check, jobsOf);
     long segments = chunks.stream().mapToLong(each -> each.version().segments().length).sum();
-    int threads = Math.clamp(HeapGuard.divisibleBytes() / THREAD_HEAP_BYTES, 1, THREADS_MAX);
+    int threads =
+        Math.clamp(Math.max(chunks.size(), segments), 1, Math.min(heapThreads(), THREADS_MAX));
+    building.working.set(threads);
     List<CompletableFuture<Void>> others = new ArrayList<>();
     try {
-      for (int i = 1; i < Math.min(threads, Math.max(chunks.size(), segments)); i++) {
+      for (int i = 1; i < threads; i++) {
         others.add(
             CompletableFuture.runAsync(building::work, body -> scheduler.spawn("index", body)));
       }
@@ -61,12 +84,13 @@ final class IndexBuilding {
       }
     } finally {
       dropRest();
+      working.decrementAndGet();
     }
   }
 
   private synchronized @Nullable Runnable next() {
     while (jobs.isEmpty() && !chunks.isEmpty()) {
-      jobs.addAll(jobsOf.apply(chunks.remove()));
+      jobs.addAll(jobsOf.apply(chunks.remove(), means));
     }
     return jobs.poll();
   }

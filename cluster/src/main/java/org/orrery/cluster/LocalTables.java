@@ -362,9 +362,10 @@ final class LocalTables implements TableAccess {
     IndexBuilding.run(
         chunksOf(schema.storageId()),
         scheduler,
-        chunk -> {
+        check,
+        (chunk, work) -> {
           boolean wasSealing = chunk.version().isSealing();
-          List<Runnable> jobs = chunk.indexBuilds(schema, check);
+          List<Runnable> jobs = chunk.indexBuilds(schema, work);
           if (wasSealing || chunk.version().isSealing()) {
             sealing.add(chunk);
           }
@@ -374,7 +375,8 @@ final class LocalTables implements TableAccess {
       // A segment that is being written, as after a load, was begun without the index.
       maintenance.betweenRounds(() -> {}, checkCancelled);
       sealing.forEach(chunk -> finishSealing(chunk, checkCancelled));
-      IndexBuilding.run(sealing, scheduler, chunk -> chunk.indexBuilds(schema, check));
+      IndexBuilding.run(
+          sealing, scheduler, check, (chunk, work) -> chunk.indexBuilds(schema, work));
     }
   }
 
@@ -382,7 +384,10 @@ final class LocalTables implements TableAccess {
   public void renewIndexes(TableSchema schema, Runnable checkCancelled) {
     Runnable check = withRoom(checkCancelled);
     IndexBuilding.run(
-        chunksOf(schema.storageId()), scheduler, chunk -> chunk.indexRenewals(schema, check));
+        chunksOf(schema.storageId()),
+        scheduler,
+        check,
+        (chunk, work) -> chunk.indexRenewals(schema, work));
   }
 
   /** A check that also refuses to go on while the disk is nearly full. */

@@ -22,6 +22,7 @@ import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.BetterRows;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
+import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.container.SegmentOpener;
@@ -245,16 +246,14 @@ public final class Chunk implements AutoCloseable {
    * The jobs that build the indexes of {@code schema} which the segments lack, and make them
    * durable. They may run side by side, and fail with {@code 53100}, {@code 58030}, or {@code
    * XX001} when a segment is damaged.
-   *
-   * @param check may throw to stop the work
    */
-  public List<Runnable> indexBuilds(TableSchema schema, Runnable check) {
-    return indexes.builds(version, schema, check);
+  public List<Runnable> indexBuilds(TableSchema schema, IndexWork work) {
+    return indexes.builds(version, schema, work);
   }
 
   /** Such jobs that write anew the files which the segments have of these indexes. */
-  public List<Runnable> indexRenewals(TableSchema schema, Runnable check) {
-    return SegmentIndexes.renewals(version.segments(), schema, check).toList();
+  public List<Runnable> indexRenewals(TableSchema schema, IndexWork work) {
+    return SegmentIndexes.renewals(version.segments(), schema, work).toList();
   }
 
   /** Notes that segments lack an index of {@code schema} that is needed. */

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
+import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
 
@@ -21,9 +22,9 @@ final class IndexNeeds {
   private volatile @Nullable TableSchema missed;
 
   /** The jobs that build the indexes which a schema wants and the segments lack, durably. */
-  List<Runnable> builds(ChunkVersion version, TableSchema schema, Runnable check) {
+  List<Runnable> builds(ChunkVersion version, TableSchema schema, IndexWork work) {
     learn(schema);
-    return version.indexBuilds(schema, check);
+    return version.indexBuilds(schema, work);
   }
 
   private void learn(TableSchema schema) {
@@ -44,7 +45,7 @@ final class IndexNeeds {
     TableSchema schema = missed;
     if (schema != null) {
       missed = null;
-      builds(version, schema, () -> {}).forEach(Runnable::run);
+      builds(version, schema, IndexWork.PLAIN).forEach(Runnable::run);
     }
   }
 
@@ -58,7 +59,7 @@ final class IndexNeeds {
     for (TableSchema next = of(written);
         !next.indexes().equals(built.indexes());
         next = of(written)) {
-      SegmentIndexes.build(rows, next);
+      SegmentIndexes.build(rows, next, IndexWork.PLAIN);
       built = next;
     }
   }

@@ -27,6 +27,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Tables.Named;
 import org.orrery.storage.chunk.Tables.Row;
+import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.key.KeyMatches;
 import org.orrery.storage.chunk.key.KeyProbe;
@@ -241,7 +242,7 @@ class CompactionTest {
     MergeInput input = requireNonNull(shard.chunk.upkeep().planMerge(LIMITS, true));
     shard
         .chunk
-        .indexBuilds(Tables.CPU.indexedBy(List.of(List.of(3))), () -> {})
+        .indexBuilds(Tables.CPU.indexedBy(List.of(List.of(3))), IndexWork.PLAIN)
         .forEach(Runnable::run);
 
     shard.publish(shard.merge(input), 50);

@@ -23,6 +23,7 @@ import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.check.ChunkVerifier;
+import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.scan.RowLookup;
@@ -151,7 +152,7 @@ class TermIndexTest {
     checkAll();
 
     shard.seal(10);
-    shard.chunk.indexBuilds(indexed(), () -> {}).forEach(Runnable::run);
+    shard.chunk.indexBuilds(indexed(), IndexWork.PLAIN).forEach(Runnable::run);
     fill(1500);
 
     checkAll();
@@ -181,7 +182,7 @@ class TermIndexTest {
   @Test
   void aSegmentThatIsWrittenAfterAnIndexWasCreatedHasTheIndex() throws IOException {
     fill(ROWS);
-    shard.chunk.indexBuilds(indexed(), () -> {}).forEach(Runnable::run);
+    shard.chunk.indexBuilds(indexed(), IndexWork.PLAIN).forEach(Runnable::run);
 
     shard.seal(10);
 
@@ -199,7 +200,7 @@ class TermIndexTest {
     var batch = Tables.batch(rows);
     shard.apply((chunk, index) -> chunk.applyAppend(index, 10, batch));
     shard.seal(10);
-    shard.chunk.indexBuilds(indexed(), () -> {}).forEach(Runnable::run);
+    shard.chunk.indexBuilds(indexed(), IndexWork.PLAIN).forEach(Runnable::run);
     assertThat(found("word17")).isEmpty();
   }
 }

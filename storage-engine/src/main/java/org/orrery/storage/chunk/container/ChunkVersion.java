@@ -73,9 +73,9 @@ public record ChunkVersion(
   }
 
   /** The jobs that build the indexes of {@code schema} which the rows lack. */
-  public List<Runnable> indexBuilds(TableSchema schema, Runnable check) {
+  public List<Runnable> indexBuilds(TableSchema schema, IndexWork work) {
     Runnable ofHot = () -> HotIndexes.build(hot, schema);
-    return Stream.concat(SegmentIndexes.builds(segments, schema, check), Stream.of(ofHot)).toList();
+    return Stream.concat(SegmentIndexes.builds(segments, schema, work), Stream.of(ofHot)).toList();
   }
 
   public HotView active() {

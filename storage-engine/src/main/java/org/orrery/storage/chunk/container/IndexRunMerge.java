@@ -3,6 +3,12 @@ package org.orrery.storage.chunk.container;
 import java.util.List;
 import java.util.PriorityQueue;
 import org.orrery.data.Batch;
+import org.orrery.data.ByteWords;
+import org.orrery.data.BytesVector;
+import org.orrery.data.DoubleVector;
+import org.orrery.data.IntervalVector;
+import org.orrery.data.LongVector;
+import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
 import org.orrery.storage.chunk.index.IndexPlace;
 import org.orrery.storage.segment.BlockDecoder;
@@ -33,7 +39,7 @@ final class IndexRunMerge {
       Run second = heads.peek();
       int from = least.row;
       do {
-        least.row++;
+        least.moveTo(least.row + 1);
       } while (least.row < least.rowCount && (second == null || least.compare(second) < 0));
       target.append(least.columns, from, least.row - from, 0);
       if (least.row < least.rowCount || least.nextBlock()) {
@@ -54,6 +60,9 @@ final class IndexRunMerge {
     private int block;
     private int rowCount;
     private int row;
+
+    /** Orders as the entry's first key does, though different keys may have the same. */
+    private long rank;
 
     Run(SegmentReader source, int firstBlock, int endBlock) {
       this.source = source;
@@ -79,10 +88,28 @@ final class IndexRunMerge {
       }
       block = number;
       rowCount = source.blockRows(number);
-      row = 0;
+      moveTo(0);
+    }
+
+    void moveTo(int newRow) {
+      row = newRow;
+      rank = row == rowCount || columns[0].isNull(row) ? Long.MAX_VALUE : rankOfValue();
+    }
+
+    private long rankOfValue() {
+      return switch (columns[0]) {
+        case LongVector numbers -> numbers.getLong(row);
+        case DoubleVector numbers -> DoubleVector.sortable(numbers.getDouble(row));
+        case BytesVector texts ->
+            ByteWords.rank(texts.data(), texts.offsets()[row], texts.lengths()[row]);
+        case NumericVector _, IntervalVector _ -> 0;
+      };
     }
 
     int compare(Run other) {
+      if (rank != other.rank) {
+        return Long.compare(rank, other.rank);
+      }
       for (int i = 0; i < columns.length; i++) {
         int order =
             StoredOrder.compare(IndexPlace.ASCENDING, columns[i], row, other.columns[i], other.row);

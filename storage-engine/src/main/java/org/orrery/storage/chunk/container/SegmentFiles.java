@@ -306,7 +306,7 @@ public final class SegmentFiles implements SegmentOpener {
     SealedRows rows = new OnDemandRows(this, meta.chunkId(), file, meta);
     boolean isIndexed = false;
     try {
-      SegmentIndexes.build(rows, schema);
+      SegmentIndexes.build(rows, schema, IndexWork.PLAIN);
       isIndexed = true;
       return rows;
     } finally {

@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.container;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.limit.HeapGuard;
@@ -16,8 +17,8 @@ import org.orrery.storage.segment.StoredOrder;
 
 /**
  * Writes the rows of a {@code SegmentIndex}. Runs of a million rows are sorted each, or of fewer
- * when their values are long, so that memory is bounded whatever the segment. {@link IndexRunMerge}
- * makes one run of them. One use, one thread.
+ * when their values are long, so that memory is bounded whatever the segment. Each thread of the
+ * crew sorts one at a time. {@link IndexRunMerge} makes one run of them. One use.
  */
 final class SegmentIndexWriter {
 
@@ -30,8 +31,12 @@ final class SegmentIndexWriter {
 
   private final SealedRows.Reader source;
   private final int rowCount;
-  private final List<Key> keys = new ArrayList<>();
-  private final Vector[] output;
+  private final List<Integer> columnIds;
+  private final List<PhysicalKind> kinds;
+  private final IndexWork work;
+
+  /** The keys of the last entry that was written. */
+  private final List<Vector> last;
 
   /** The first block of each run that does not continue the run before it. */
   private final List<Integer> starts = new ArrayList<>();
@@ -40,20 +45,7 @@ final class SegmentIndexWriter {
   private long mergeBytes;
 
   /** A column in memory, a vector for each block of the run. */
-  private static final class Key implements ColumnOrder.Column {
-    private final int columnId;
-    private final PhysicalKind kind;
-    private final List<Vector> blocks = new ArrayList<>();
-
-    Key(int columnId, PhysicalKind kind) {
-      this.columnId = columnId;
-      this.kind = kind;
-    }
-
-    @Override
-    public PhysicalKind kind() {
-      return kind;
-    }
+  private record Key(PhysicalKind kind, List<Vector> blocks) implements ColumnOrder.Column {
 
     @Override
     public void read(int from, int count, Vector target) {
@@ -63,6 +55,10 @@ final class SegmentIndexWriter {
         target.copyFrom(block, row, row);
       }
     }
+
+    void copy(int row, Vector target, int targetRow) {
+      target.copyFrom(blocks.get(row / Batch.ROWS_MAX), row % Batch.ROWS_MAX, targetRow);
+    }
   }
 
   /**
@@ -71,23 +67,29 @@ final class SegmentIndexWriter {
    * @param kinds the kinds of the columns
    */
   SegmentIndexWriter(
-      SealedRows.Reader source, int rowCount, List<Integer> columnIds, List<PhysicalKind> kinds) {
+      SealedRows.Reader source,
+      int rowCount,
+      List<Integer> columnIds,
+      List<PhysicalKind> kinds,
+      IndexWork work) {
     this.source = source;
     this.rowCount = rowCount;
-    output = new Vector[columnIds.size() + 1];
-    for (int i = 0; i < columnIds.size(); i++) {
-      keys.add(new Key(columnIds.get(i), kinds.get(i)));
-      output[i] = Vector.allocate(kinds.get(i), Batch.ROWS_MAX);
-    }
-    output[keys.size()] = new LongVector(Batch.ROWS_MAX);
+    this.columnIds = columnIds;
+    this.kinds = kinds;
+    this.work = work;
+    this.last = kinds.stream().map(kind -> Vector.allocate(kind, 1)).toList();
   }
 
   /** Appends the columns and the ordinals of all rows. */
   void write(SegmentWriter target) {
     for (int from = 0; from < rowCount; ) {
-      int count = read(from);
-      writeRun(from, count, target);
-      from += count;
+      var runs = new ArrayList<Run>();
+      do {
+        runs.add(new Run(from));
+        from += runs.getLast().count;
+      } while (from < rowCount && runs.size() < work.crew().size());
+      work.crew().deal(runs.size(), i -> runs.get(i).sort());
+      runs.forEach(run -> run.write(target));
     }
   }
 
@@ -99,63 +101,72 @@ final class SegmentIndexWriter {
     return starts.size() > 1 && mergeBytes <= MERGE_BYTES_MAX ? starts : List.of();
   }
 
-  /** Reads the run that begins at a row; returns its rows. */
-  private int read(int from) {
-    keys.forEach(key -> key.blocks.clear());
-    long bytes = 0;
-    int count = 0;
-    while (from + count < rowCount && count < RUN_ROWS_MAX && bytes < RUN_BYTES_MAX) {
-      int rows = Math.min(Batch.ROWS_MAX, rowCount - from - count);
-      for (Key key : keys) {
-        Vector block = Vector.allocate(key.kind, Batch.ROWS_MAX);
-        source.read(key.columnId, (from + count) / Batch.ROWS_MAX, block);
-        bytes += block.retainedBytes();
-        key.blocks.add(block);
-      }
-      count += rows;
-    }
-    return count;
-  }
+  /** Consecutive rows of the segment, in memory. */
+  private final class Run {
 
-  private void writeRun(int from, int count, SegmentWriter target) {
-    int[] order = ColumnOrder.of(List.copyOf(keys), count, IntStream.range(0, count).toArray());
-    Invariant.check(order.length == count, "an index leaves no row out");
-    if (from == 0 || isBeforeLastWritten(order[0])) {
-      starts.add(from / Batch.ROWS_MAX);
+    private final int from;
+    private final List<Key> keys =
+        kinds.stream().map(kind -> new Key(kind, new ArrayList<>())).toList();
+    private final AtomicLong largestBytes = new AtomicLong();
+    private int count;
+    private int[] order = {};
+
+    /** Reads the run that begins at a row. */
+    Run(int from) {
+      this.from = from;
+      long bytes = 0;
+      while (from + count < rowCount && count < RUN_ROWS_MAX && bytes < RUN_BYTES_MAX) {
+        work.check().run();
+        for (int i = 0; i < keys.size(); i++) {
+          Vector block = Vector.allocate(kinds.get(i), Batch.ROWS_MAX);
+          source.read(columnIds.get(i), (from + count) / Batch.ROWS_MAX, block);
+          bytes += block.retainedBytes();
+          keys.get(i).blocks.add(block);
+        }
+        count += Math.min(Batch.ROWS_MAX, rowCount - from - count);
+      }
     }
-    var ordinals = (LongVector) output[keys.size()];
-    long largest = 0;
-    for (int at = 0; at < count; at += Batch.ROWS_MAX) {
-      int rows = Math.min(Batch.ROWS_MAX, count - at);
+
+    void sort() {
+      order = ColumnOrder.of(List.copyOf(keys), count, IntStream.range(0, count).toArray());
+      Invariant.check(order.length == count, "an index leaves no row out");
+    }
+
+    void write(SegmentWriter target) {
+      if (from == 0 || isBeforeLast(order[0])) {
+        starts.add(from / Batch.ROWS_MAX);
+      }
+      target.appendBlocks(count, this::fill, 0, null, work.crew());
+      mergeBytes += largestBytes.get();
       for (int i = 0; i < keys.size(); i++) {
-        output[i].clear();
-        List<Vector> blocks = keys.get(i).blocks;
+        last.get(i).clear();
+        keys.get(i).copy(order[count - 1], last.get(i), 0);
+      }
+    }
+
+    private void fill(int first, int rows, Vector[] target) {
+      work.check().run();
+      for (int i = 0; i < keys.size(); i++) {
+        Key key = keys.get(i);
         for (int row = 0; row < rows; row++) {
-          int sorted = order[at + row];
-          output[i].copyFrom(blocks.get(sorted / Batch.ROWS_MAX), sorted % Batch.ROWS_MAX, row);
+          key.copy(order[first + row], target[i], row);
         }
       }
+      long[] ordinals = ((LongVector) target[keys.size()]).values();
       for (int row = 0; row < rows; row++) {
-        ordinals.values()[row] = (long) from + order[at + row];
+        ordinals[row] = (long) from + order[first + row];
       }
-      largest = Math.max(largest, Vector.retainedBytes(output));
-      target.append(output, 0, rows, 0);
-      if (rows < Batch.ROWS_MAX) {
-        target.endBlock();
-      }
+      largestBytes.accumulateAndGet(Vector.retainedBytes(target), Math::max);
     }
-    mergeBytes += largest;
-  }
 
-  /** Compares a row of the run in memory with the end of the run before, a full block's last. */
-  private boolean isBeforeLastWritten(int row) {
-    int order = 0;
-    for (int i = 0; i < keys.size() && order == 0; i++) {
-      Vector block = keys.get(i).blocks.get(row / Batch.ROWS_MAX);
-      order =
-          StoredOrder.compare(
-              IndexPlace.ASCENDING, block, row % Batch.ROWS_MAX, output[i], Batch.ROWS_MAX - 1);
+    private boolean isBeforeLast(int row) {
+      int compared = 0;
+      for (int i = 0; i < keys.size() && compared == 0; i++) {
+        Vector block = keys.get(i).blocks.get(row / Batch.ROWS_MAX);
+        compared =
+            StoredOrder.compare(IndexPlace.ASCENDING, block, row % Batch.ROWS_MAX, last.get(i), 0);
+      }
+      return compared < 0;
     }
-    return order < 0;
   }
 }

@@ -284,11 +284,9 @@ public final class SegmentIndexes {
   /**
    * For each segment the work that builds its missing indexes, durably. It fails as {@link #build}
    * does.
-   *
-   * @param check runs before each segment and each block of a file, and may throw to stop the work
    */
-  static Stream<Runnable> builds(SegmentView[] segments, TableSchema schema, Runnable check) {
-    return jobs(segments, check, rows -> build(rows, schema, check));
+  static Stream<Runnable> builds(SegmentView[] segments, TableSchema schema, IndexWork work) {
+    return jobs(segments, work, rows -> build(rows, schema, work));
   }
 
   /**
@@ -296,22 +294,22 @@ public final class SegmentIndexes {
    * successor is whole.
    */
   public static Stream<Runnable> renewals(
-      SegmentView[] segments, TableSchema schema, Runnable check) {
+      SegmentView[] segments, TableSchema schema, IndexWork work) {
     return jobs(
         segments,
-        check,
-        rows -> whileOpen(rows, () -> rows.indexes().renewPresent(rows, schema, check)));
+        work,
+        rows -> whileOpen(rows, () -> rows.indexes().renewPresent(rows, schema, work)));
   }
 
   private static Stream<Runnable> jobs(
-      SegmentView[] segments, Runnable check, Consumer<SealedRows> work) {
+      SegmentView[] segments, IndexWork work, Consumer<SealedRows> job) {
     return Arrays.stream(segments)
         .map(
             segment ->
                 () -> {
-                  check.run();
+                  work.check().run();
                   if (!segment.rows().isDamaged()) {
-                    work.accept(segment.rows());
+                    job.accept(segment.rows());
                   }
                 });
   }
@@ -332,22 +330,18 @@ public final class SegmentIndexes {
    * @throws OrreryException {@code 53100} or {@code 58030} when a file cannot be written, {@code
    *     XX001} when the segment is damaged
    */
-  public static void build(SealedRows rows, TableSchema schema) {
-    build(rows, schema, () -> {});
-  }
-
-  private static void build(SealedRows rows, TableSchema schema, Runnable check) {
+  public static void build(SealedRows rows, TableSchema schema, IndexWork work) {
     if (!schema.indexes().isEmpty()) {
-      whileOpen(rows, () -> rows.indexes().buildMissing(rows, schema, check));
+      whileOpen(rows, () -> rows.indexes().buildMissing(rows, schema, work));
     }
   }
 
   /** Nothing may be asked of a segment that was let go. */
-  private static void whileOpen(SealedRows rows, Runnable work) {
+  private static void whileOpen(SealedRows rows, Runnable job) {
     SealedRows.Reader reader = rows.open();
     if (reader != null) {
       try (reader) {
-        work.run();
+        job.run();
       }
     }
   }
@@ -387,12 +381,12 @@ public final class SegmentIndexes {
     }
   }
 
-  private void buildMissing(SealedRows rows, TableSchema schema, Runnable check) {
+  private void buildMissing(SealedRows rows, TableSchema schema, IndexWork work) {
     building.lock();
     try {
       for (List<Integer> columns : wanted(rows, schema)) {
         if (by(columns) == null) {
-          installed(columns, write(rows, schema, columns, check));
+          installed(columns, write(rows, schema, columns, work));
         }
       }
     } finally {
@@ -400,13 +394,13 @@ public final class SegmentIndexes {
     }
   }
 
-  private void renewPresent(SealedRows rows, TableSchema schema, Runnable check) {
+  private void renewPresent(SealedRows rows, TableSchema schema, IndexWork work) {
     building.lock();
     try {
       for (List<Integer> columns : schema.indexes()) {
         // A file that was removed may still be open, and then does not count as missing.
         if (isOf(rows, columns) && (files.exists(path(columns)) || by(columns) != null)) {
-          replace(columns, write(rows, schema, columns, check));
+          replace(columns, write(rows, schema, columns, work));
         }
       }
     } finally {
@@ -427,7 +421,7 @@ public final class SegmentIndexes {
 
   /** Null when the segment was let go. */
   private @Nullable SegmentIndex write(
-      SealedRows rows, TableSchema schema, List<Integer> columnIds, Runnable check) {
+      SealedRows rows, TableSchema schema, List<Integer> columnIds, IndexWork work) {
     SealedRows.Reader reader = rows.open();
     if (reader == null) {
       return null;
@@ -441,12 +435,12 @@ public final class SegmentIndexes {
       Path temporary = AtomicFiles.temporary(path);
       SegmentMeta meta = metaOf(rows);
       if (terms == null) {
-        var entries = new SegmentIndexWriter(reader, rows.rowCount(), columnIds, kinds);
-        create(temporary, meta, columns, check, entries::write);
-        temporary = merged(temporary, entries.runsToMerge(), check);
+        var entries = new SegmentIndexWriter(reader, rows.rowCount(), columnIds, kinds, work);
+        create(temporary, meta, columns, work, entries::write);
+        temporary = merged(temporary, entries.runsToMerge(), work);
       } else {
         var entries = new TermIndexWriter(reader, rows.rowCount(), columnIds.getFirst(), terms);
-        create(temporary, meta, columns, check, entries::write);
+        create(temporary, meta, columns, work, entries::write);
       }
       SegmentIndex index = place(temporary, path, columnIds);
       files.syncNames();
@@ -458,18 +452,18 @@ public final class SegmentIndexes {
       Path path,
       SegmentMeta meta,
       List<SegmentColumn> columns,
-      Runnable check,
+      IndexWork work,
       Consumer<SegmentWriter> entries) {
     AtomicFiles.delete(files.files(), path);
     try (var writer = new SegmentWriter(files.files(), path, meta, columns, /* isDense= */ false)) {
-      writer.checkBy(check);
+      writer.checkBy(work.check());
       entries.accept(writer);
       writer.finish();
     }
   }
 
   /** Replaces a temporary file with one in which the runs that begin at some blocks are merged. */
-  private Path merged(Path runs, List<Integer> starts, Runnable check) {
+  private Path merged(Path runs, List<Integer> starts, IndexWork work) {
     if (starts.isEmpty()) {
       return runs;
     }
@@ -479,7 +473,7 @@ public final class SegmentIndexes {
           merged,
           source.meta(),
           source.columns(),
-          check,
+          work,
           writer -> IndexRunMerge.merge(source, starts, writer));
     } finally {
       AtomicFiles.delete(files.files(), runs);

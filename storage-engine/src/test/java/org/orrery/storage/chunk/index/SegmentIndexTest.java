@@ -11,8 +11,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.base.actor.Crew;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
@@ -34,6 +37,7 @@ import org.orrery.storage.chunk.ShardDouble;
 import org.orrery.storage.chunk.Tables;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.check.ChunkVerifier;
+import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.manifest.ChunkState;
 import org.orrery.storage.manifest.Manifest;
@@ -103,7 +107,7 @@ class SegmentIndexTest {
   }
 
   @Test
-  void theIndexOfAVeryLargeSegmentIsOneSortedRun() throws IOException {
+  void theIndexOfAVeryLargeSegmentIsOneSortedRunWhateverTheThreads() throws IOException {
     int count = (1 << 20) + 3000;
     for (int from = 0; from < count; from += 1024) {
       List<Row> rows = new ArrayList<>();
@@ -124,6 +128,12 @@ class SegmentIndexTest {
     assertThat(Tables.rows(shard.chunk, NOW, new ColumnRange(2, 50_000.0, 50_000.0)))
         .extracting(Row::time)
         .containsExactly(50_000L, 550_000L, 1_050_000L);
+
+    byte[] ofOneThread = store.content(index());
+    var shared = new IndexWork(() -> {}, new Crew(ForkJoinPool.commonPool(), () -> 3));
+    shard.chunk.indexRenewals(shard.chunk.schema(), shared).forEach(Runnable::run);
+
+    assertThat(Arrays.mismatch(store.content(index()), ofOneThread)).isEqualTo(-1);
     assertThat(store.list(ShardDouble.SEGMENTS))
         .noneMatch(each -> each.toString().endsWith(".tmp"));
   }
@@ -233,7 +243,7 @@ class SegmentIndexTest {
       assertThat(isGone || store.content(index()).length == damaged.length).isTrue();
       if (isGone) {
         var repaired = new ShardDouble(store, shard.log);
-        repaired.chunk.indexBuilds(Tables.CPU, () -> {}).forEach(Runnable::run);
+        repaired.chunk.indexBuilds(Tables.CPU, IndexWork.PLAIN).forEach(Runnable::run);
         repaired.chunk.close();
         repaired.manifest.close();
       } else {
@@ -281,7 +291,7 @@ class SegmentIndexTest {
     byte[] whole = store.content(index());
     store.flipBit(index(), 8 * 5000);
 
-    shard.chunk.indexRenewals(shard.chunk.schema(), () -> {}).forEach(Runnable::run);
+    shard.chunk.indexRenewals(shard.chunk.schema(), IndexWork.PLAIN).forEach(Runnable::run);
 
     assertThat(store.content(index())).isEqualTo(whole);
     assertThat(Tables.rows(shard.chunk, NOW, one(4321))).hasSize(1);
@@ -295,7 +305,7 @@ class SegmentIndexTest {
     byte[] whole = store.content(index());
     store.delete(index());
 
-    shard.chunk.indexRenewals(shard.chunk.schema(), () -> {}).forEach(Runnable::run);
+    shard.chunk.indexRenewals(shard.chunk.schema(), IndexWork.PLAIN).forEach(Runnable::run);
 
     assertThat(store.content(index())).isEqualTo(whole);
   }
@@ -314,7 +324,8 @@ class SegmentIndexTest {
         });
 
     assertThatThrownBy(
-            () -> interrupted.chunk.indexRenewals(Tables.CPU, () -> {}).forEach(Runnable::run))
+            () ->
+                interrupted.chunk.indexRenewals(Tables.CPU, IndexWork.PLAIN).forEach(Runnable::run))
         .hasMessage("full");
 
     assertThat(store.content(index())).isEqualTo(whole);
@@ -333,7 +344,8 @@ class SegmentIndexTest {
             throw new IllegalStateException("cancelled");
           }
         };
-    List<Runnable> jobs = shard.chunk.indexBuilds(shard.chunk.schema(), third);
+    List<Runnable> jobs =
+        shard.chunk.indexBuilds(shard.chunk.schema(), new IndexWork(third, Crew.NONE));
 
     assertThatThrownBy(() -> jobs.forEach(Runnable::run)).hasMessage("cancelled");
     assertThat(store.list(ShardDouble.SEGMENTS)).isEqualTo(before);
@@ -368,7 +380,10 @@ class SegmentIndexTest {
     interrupted.chunk.dropIndex(List.of(3, 1));
     dropping.set(interrupted.chunk::drop);
 
-    interrupted.chunk.indexBuilds(interrupted.chunk.schema(), () -> {}).forEach(Runnable::run);
+    interrupted
+        .chunk
+        .indexBuilds(interrupted.chunk.schema(), IndexWork.PLAIN)
+        .forEach(Runnable::run);
 
     assertThat(dropping.get()).isNull();
     assertThat(store.list(ShardDouble.SEGMENTS)).isEmpty();
