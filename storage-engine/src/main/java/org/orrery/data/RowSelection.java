@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
  */
 public record RowSelection(int[] positions, int count) {
 
+  public static final RowSelection NONE = new RowSelection(new int[0], 0);
+
   private static final int[] ALL = IntStream.range(0, Batch.ROWS_MAX).toArray();
 
   /** So many rows from {@code first} on. */

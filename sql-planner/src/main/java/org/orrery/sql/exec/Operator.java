@@ -41,6 +41,12 @@ public interface Operator extends AutoCloseable {
   default void readOnly(Supplier<BitSet> columns) {}
 
   /**
+   * Promises likewise that the reader asks of all other columns at most whether they are NULL.
+   * Their values may then be wrong.
+   */
+  default void readValuesOf(Supplier<BitSet> columns) {}
+
+  /**
    * Promises that from the next batch on, the reader calls {@link #complete} before it reads a
    * column. Columns may be null until then.
    */

@@ -16,6 +16,7 @@ import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.ShownRow;
@@ -205,6 +206,17 @@ public final class FakeTables extends TablesDouble {
     public Vector column(int index) {
       columnsDecoded.incrementAndGet();
       return block.columns()[columns[index]];
+    }
+
+    /** Has no values, as in storage. */
+    @Override
+    public Vector nulls(int index, @Nullable RowSelection wanted) {
+      Vector values = block.columns()[columns[index]];
+      Vector nulls = Vector.allocate(values.kind(), block.rowCount());
+      for (int row = 0; row < block.rowCount(); row++) {
+        nulls.set(row, values.isNull(row) ? null : new byte[0]);
+      }
+      return nulls;
     }
 
     @Override

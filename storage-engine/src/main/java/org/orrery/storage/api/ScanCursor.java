@@ -48,6 +48,11 @@ public interface ScanCursor extends RowFacts, AutoCloseable {
     return column(index, wanted);
   }
 
+  /** Reads strings for a reader that only asks which of the {@code wanted} rows are NULL. */
+  default Vector nulls(int index, @Nullable RowSelection wanted) {
+    return column(index, wanted);
+  }
+
   /** Lets columns have long strings that are read from their files only when they are unpacked. */
   default void leaveUnread(UnreadValues values) {}
 

@@ -26,6 +26,8 @@ final class BytesDecoder {
   /** A decoder that is not in use keeps buffers of this size, enough for a small frame. */
   private static final int KEPT_BYTES_MAX = 32 << 10;
 
+  private static final byte[] NO_BYTES = {};
+
   private final IntegerDecoder integers;
   private final int[] lengths = new int[BlockLimits.BLOCK_ROWS_MAX];
 
@@ -88,7 +90,11 @@ final class BytesDecoder {
         integers.open(cursor, rows);
         integers.decode(lengths, 0);
         int total = cursor.getCount(BlockLimits.BLOCK_BYTES_MAX);
-        place(decompress(cursor, total), rows, target);
+        if (wanted != null && wanted.count() == 0) {
+          skipFrame(cursor, total, rows, target);
+        } else {
+          place(decompress(cursor, total), rows, target);
+        }
       }
       case BytesEncoder.RAW -> {
         integers.open(cursor, rows);
@@ -106,6 +112,17 @@ final class BytesDecoder {
       }
       default -> throw Corruption.of("unknown string codec");
     }
+  }
+
+  /** Leaves all values of a block with one frame empty. */
+  private void skipFrame(DecodeCursor cursor, int total, int rows, BytesVector target) {
+    int size = cursor.getInt();
+    Corruption.check(size >= 0 && size <= cursor.remaining(), "compressed length");
+    cursor.skip(size);
+    isPartial = true;
+    framedBytes = total;
+    Arrays.fill(lengths, 0, rows, 0);
+    place(NO_BYTES, rows, target);
   }
 
   private byte[] decompress(DecodeCursor cursor, int total) {

@@ -465,7 +465,8 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     input.readLate(needs());
     long valuesBefore = hasDistinct ? target.distinctCount() : 0;
     long rows = 0;
-    input.readOnly(this::readColumns);
+    input.readOnly(() -> readColumns(true));
+    input.readValuesOf(() -> readColumns(false));
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
@@ -501,11 +502,13 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     }
   }
 
-  private BitSet readColumns() {
+  private BitSet readColumns(boolean withCounted) {
     var read = new BitSet();
     plan.keys().forEach(read::set);
     for (AggregateCall call : plan.calls()) {
-      call.arguments().forEach(read::set);
+      if (withCounted || !call.isPlainCount()) {
+        call.arguments().forEach(read::set);
+      }
       call.order().forEach(key -> read.set(key.column()));
       if (call.filter() >= 0) {
         read.set(call.filter());

@@ -38,6 +38,7 @@ final class AppendOperator implements Operator {
   private int nextInput;
   private boolean isDeferring;
   private @Nullable Supplier<BitSet> read;
+  private @Nullable Supplier<BitSet> valuesRead;
   private long rejectedByEnded;
 
   /** An operator that may leave out the rows that fail some filters. */
@@ -77,6 +78,9 @@ final class AppendOperator implements Operator {
         if (read != null) {
           current.readOnly(read);
         }
+        if (valuesRead != null) {
+          current.readValuesOf(valuesRead);
+        }
         if (isDeferring) {
           current.defer();
         }
@@ -94,6 +98,11 @@ final class AppendOperator implements Operator {
   @Override
   public void readOnly(Supplier<BitSet> columns) {
     read = columns;
+  }
+
+  @Override
+  public void readValuesOf(Supplier<BitSet> columns) {
+    valuesRead = columns;
   }
 
   @Override

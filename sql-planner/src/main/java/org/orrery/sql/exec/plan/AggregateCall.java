@@ -3,6 +3,7 @@ package org.orrery.sql.exec.plan;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.orrery.base.list.Each;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
 
@@ -28,6 +29,11 @@ public record AggregateCall(
   public AggregateCall {
     arguments = List.copyOf(arguments);
     order = List.copyOf(order);
+  }
+
+  /** Whether it is the built-in {@code count}, and asks of a value only whether it is NULL. */
+  public boolean isPlainCount() {
+    return !isDistinct && Oids.isBuiltIn(function.oid()) && function.name().equals("count");
   }
 
   /** The same call over an input whose columns have other places. */

@@ -85,6 +85,15 @@ public final class Exprs {
     return read;
   }
 
+  /** Adds the input columns of which an expression asks more than whether they are NULL. */
+  public static void addValueInputs(Expr expression, BitSet target) {
+    switch (expression) {
+      case Expr.IsNull test when test.operand() instanceof Expr.Input -> {}
+      case Expr.Input column -> target.set(column.index());
+      default -> children(expression).forEach(each -> addValueInputs(each, target));
+    }
+  }
+
   /** Whether an expression has the same value for all rows of its input. */
   public static boolean isSameForAllRows(Expr expression) {
     return !has(expression, node -> node instanceof Expr.Input || isVolatileCall(node));

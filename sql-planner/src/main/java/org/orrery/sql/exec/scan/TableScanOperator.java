@@ -74,6 +74,7 @@ public final class TableScanOperator implements Operator {
   private final LongRowSlices slices = new LongRowSlices();
   private @Nullable Contenders contenders;
   private @Nullable UnreadColumns unread;
+  private @Nullable NullTestedColumns nullTested;
   private boolean hasBegun;
 
   /** Whether other readers have taken over. */
@@ -94,6 +95,8 @@ public final class TableScanOperator implements Operator {
   /** Whether strings are read, which need not be decoded for unwanted rows. */
   private final boolean hasText;
 
+  private final boolean hasKeyOfText;
+
   public TableScanOperator(PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits) {
     this(scan, factory, splits, List.of());
   }
@@ -105,6 +108,7 @@ public final class TableScanOperator implements Operator {
     this.context = factory.context();
     this.splits = splits;
     this.hasText = hasText(scan);
+    this.hasKeyOfText = Each.any(keys, key -> !key.isOfLongs());
     PlanMeasures measures = context.measures();
     this.measure = measures == null ? null : measures.of(scan);
     ScanRequest request = splits.request();
@@ -278,6 +282,14 @@ public final class TableScanOperator implements Operator {
   @Override
   public void readOnly(Supplier<BitSet> columns) {
     unread = scan.filter() == null ? null : new UnreadColumns(scan.filter(), columns);
+    if (nullTested == null) {
+      readValuesOf(columns);
+    }
+  }
+
+  @Override
+  public void readValuesOf(Supplier<BitSet> columns) {
+    nullTested = hasText && !hasKeyOfText ? new NullTestedColumns(scan, columns) : null;
   }
 
   @Override
@@ -383,6 +395,9 @@ public final class TableScanOperator implements Operator {
     }
     context.scanned(block.visibleCount() * (block.isGathered() ? ROWS_A_GATHERED_ROW : 1));
     splits.beginsBlock(block.visibleCount(), context);
+    if (nullTested != null) {
+      nullTested.begin(block.rowCount());
+    }
     int columnCount = scan.columns().size();
     var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
     isMoved = visibleRows.areScattered(block);
@@ -527,7 +542,7 @@ public final class TableScanOperator implements Operator {
       if (loaded++ == 0 && (hasText || !isMoved)) {
         wanted = wanted(rows);
       }
-      if (isLate && !isMoved) {
+      if (isLate && !isMoved && !isNullTested(column)) {
         columns[column] = block.lateColumn(column, wanted);
         splits.hasLoaded();
       } else {
@@ -539,9 +554,14 @@ public final class TableScanOperator implements Operator {
 
   private void load(ScanCursor block, Vector[] columns, int column, @Nullable RowSelection wanted) {
     if (columns[column] == null) {
-      columns[column] = moved(block.column(column, wanted));
+      columns[column] =
+          moved(isNullTested(column) ? block.nulls(column, wanted) : block.column(column, wanted));
       splits.hasLoaded();
     }
+  }
+
+  private boolean isNullTested(int column) {
+    return nullTested != null && nullTested.has(column);
   }
 
   private Vector moved(Vector vector) {

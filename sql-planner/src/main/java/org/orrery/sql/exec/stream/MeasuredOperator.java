@@ -85,6 +85,11 @@ public final class MeasuredOperator implements Operator {
   }
 
   @Override
+  public void readValuesOf(Supplier<BitSet> columns) {
+    measured.readValuesOf(columns);
+  }
+
+  @Override
   public void defer() {
     measured.defer();
   }

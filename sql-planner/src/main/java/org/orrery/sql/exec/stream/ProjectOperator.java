@@ -3,6 +3,7 @@ package org.orrery.sql.exec.stream;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
@@ -35,6 +36,7 @@ public final class ProjectOperator implements Operator {
    */
   private @Nullable BitSet operands;
 
+  private @Nullable Supplier<BitSet> valueOutputs;
   private @Nullable Batch last;
   private boolean isDeferring;
 
@@ -49,6 +51,23 @@ public final class ProjectOperator implements Operator {
     this.deriving =
         new DerivingInput(input, () -> columns.mayCompileAgain() ? computedOutputs() : List.of());
     input.readOnly(() -> Exprs.inputSet(expressions));
+    input.readValuesOf(this::valueInputs);
+  }
+
+  @Override
+  public void readValuesOf(Supplier<BitSet> outputs) {
+    valueOutputs = outputs;
+  }
+
+  private BitSet valueInputs() {
+    BitSet outputs = valueOutputs == null ? null : valueOutputs.get();
+    var inputs = new BitSet();
+    for (int i = 0; i < expressions.size(); i++) {
+      if (outputs == null || outputs.get(i) || passed(expressions.get(i)) < 0) {
+        Exprs.addValueInputs(expressions.get(i), inputs);
+      }
+    }
+    return inputs;
   }
 
   @Override

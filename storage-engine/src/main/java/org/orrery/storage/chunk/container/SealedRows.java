@@ -85,6 +85,9 @@ public interface SealedRows {
     /** Reads a block, of which only the {@code wanted} rows must have values; null for all. */
     void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
 
+    /** Reads which rows of a block are NULL. The values of the others are unspecified. */
+    void readNulls(int columnId, int block, Vector target);
+
     /**
      * A block that is searched, which is decoded once for all readers. Values are to be compared or
      * copied; the vector is not to be changed.

@@ -331,9 +331,17 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
         target.clear();
         target.setAllNull(segment.blockRows(block));
         copy(columnId, block, wanted, target, wanted.positions(), 0);
-        return;
+      } else {
+        decode(columnId, block, wanted, target);
       }
+    }
 
+    @Override
+    public void readNulls(int columnId, int block, Vector target) {
+      decode(columnId, block, RowSelection.NONE, target);
+    }
+
+    private void decode(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
       requireSound();
       try {
         segment.decode(segment.columnIndex(columnId), block, wanted, later, target, decoder());

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
@@ -26,6 +27,7 @@ final class ChunkCursor implements ScanCursor {
   private final ColumnSchema[] columns;
   private final @Nullable Vector[] vectors;
   private final @Nullable Vector[] missing;
+  private @Nullable Vector noNulls;
 
   /** Columns of the current stripe's container that are read later. */
   private final DoubleVector.@Nullable Late[] late;
@@ -264,14 +266,38 @@ final class ChunkCursor implements ScanCursor {
     }
     Vector vector = vector(index);
     if (!isLoaded[index]) {
-      if (readSource != nextSource) {
-        readSource = nextSource;
-        current().expect(columns, block);
-      }
+      beginReading();
       current().read(column.columnId(), block, wanted, vector);
       isLoaded[index] = wanted == null;
     }
     return vector;
+  }
+
+  private void beginReading() {
+    if (readSource != nextSource) {
+      readSource = nextSource;
+      current().expect(columns, block);
+    }
+  }
+
+  @Override
+  public Vector nulls(int index, @Nullable RowSelection wanted) {
+    int columnId = columns[index].columnId();
+    if (isLoaded[index]
+        || !(source instanceof SegmentSource segment)
+        || !segment.hasColumn(columnId)) {
+      return column(index, wanted);
+    }
+    BlockStatistics known = statistics(index);
+    if (known != null && known.nullCount() == 0) {
+      if (noNulls == null) {
+        noNulls = Vector.repeated(PhysicalKind.BYTES, new byte[0], vectorRows);
+      }
+      return noNulls;
+    }
+    beginReading();
+    segment.reader().readNulls(columnId, block, vector(index));
+    return vector(index);
   }
 
   private Vector vector(int index) {
