@@ -3,6 +3,7 @@ package org.orrery.sql.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,47 @@ class KeyTableTest {
       assertThat(numbers).isEqualTo(expected);
     }
     assertThat(table.keys().rowCount()).isEqualTo(model.size());
+  }
+
+  /** A search drops rows column by column, down to none or to the first few of a batch. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 300, 1_000_000})
+  void keysOfSeveralStringsAreFoundOnlyIfAllAreKnown(int spread) {
+    for (int round = 0; round < 30; round++) {
+      var table = new KeyTable(Collections.nCopies(3, BuiltinTypes.TEXT));
+      Vector[] known = {strings(spread, false), strings(3, true), strings(spread, false)};
+      Vector[] asked = {strings(spread, round % 2 == 0), strings(4, false), strings(spread, false)};
+      int count = random.nextInt(1, Batch.ROWS_MAX);
+      for (int i = 0; i < round % 4 * 20; i++) {
+        known[i % 3].setNull(random.nextInt(count));
+      }
+      var numbers = new int[Batch.ROWS_MAX];
+      table.assign(known, null, count, numbers);
+      Map<List<@Nullable String>, Integer> model = new HashMap<>();
+      IntStream.range(0, count).forEach(row -> model.put(texts(known, row), numbers[row]));
+      for (int row = 0; row < Math.min(count, round * round / 3); row++) {
+        for (int column = 0; column < asked.length; column++) {
+          asked[column].copyFrom(known[column], row, row);
+        }
+      }
+      int step = 1 + round % 3;
+      int[] rows = IntStream.range(0, Batch.ROWS_MAX).filter(row -> row % step == 0).toArray();
+      var found = new int[rows.length];
+
+      table.forFinding().find(asked, step == 1 ? null : rows, rows.length, found);
+
+      assertThat(found)
+          .isEqualTo(
+              IntStream.of(rows).map(row -> model.getOrDefault(texts(asked, row), -1)).toArray());
+    }
+  }
+
+  private static List<@Nullable String> texts(Vector[] key, int row) {
+    var texts = new ArrayList<@Nullable String>();
+    for (Vector column : key) {
+      texts.add(column.isNull(row) ? null : ((BytesVector) column).getString(row));
+    }
+    return texts;
   }
 
   /** Strings of up to three words that differ at one end, and in their trailing blanks. */

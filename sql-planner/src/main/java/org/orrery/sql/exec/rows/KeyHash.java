@@ -2,6 +2,7 @@ package org.orrery.sql.exec.rows;
 
 import java.util.Arrays;
 import java.util.List;
+import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.IntervalVector;
@@ -60,17 +61,8 @@ public final class KeyHash {
   }
 
   private static long hash(BytesVector vector, int row, boolean isTrimmed) {
-    byte[] data = vector.data();
-    int start = vector.offsets()[row];
-    int end = start + vector.lengths()[row];
-    while (isTrimmed && end > start && data[end - 1] == ' ') {
-      end--;
-    }
-    long hash = (long) end - start;
-    for (int i = start; i < end; i++) {
-      hash = hash * 31 + data[i];
-    }
-    return hash;
+    return ByteWords.longHash(
+        vector.data(), vector.offsets()[row], BytesInterner.length(vector, row, isTrimmed));
   }
 
   private static long mix(long hash, long value) {

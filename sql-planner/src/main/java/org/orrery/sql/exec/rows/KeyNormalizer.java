@@ -224,7 +224,19 @@ final class KeyNormalizer {
     return intern(key, isAdding) << 1 | 1;
   }
 
-  private void ensureRows(int extent) {
+  /** Selects the rows whose strings were known or NULL; returns their number. */
+  static int selectKnown(long[] ofStrings, int @Nullable [] selection, int count, int[] target) {
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      int row = selection == null ? i : selection[i];
+      target[kept] = row;
+      kept += ofStrings[row] == UNKNOWN ? 0 : 1;
+    }
+    return kept;
+  }
+
+  /** Has {@link #normalize} give an array with room for so many positions. */
+  void ensureRows(int extent) {
     if (normalized.length < extent) {
       normalized =
           new long[extent <= ROWS_SMALL_MAX ? ROWS_SMALL_MAX : Math.max(extent, Batch.ROWS_MAX)];

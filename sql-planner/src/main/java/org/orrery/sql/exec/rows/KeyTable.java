@@ -7,6 +7,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Runs;
 import org.orrery.data.Vector;
@@ -278,8 +279,9 @@ public final class KeyTable {
       hashes = new int[work.length];
       added = new int[work.length];
     }
-    for (int column = 0; column < columns; column++) {
-      current[column] = normalizers[column].normalize(key[column], selection, rowCount, isAdding);
+    if (!normalize(key, selection, rowCount, isAdding)) {
+      Arrays.fill(numbers, 0, rowCount, HashSlots.NONE);
+      return;
     }
     setNullBits(key, selection, rowCount);
     int before = count;
@@ -294,6 +296,35 @@ public final class KeyTable {
       newKeys.select(added, count - before);
       keys.append(newKeys);
     }
+  }
+
+  /**
+   * Fills {@link #current}; false if no row can be found. A row with one unknown string matches no
+   * key whatever its other longs are, so its further strings are not looked up.
+   */
+  private boolean normalize(
+      Vector[] key, int @Nullable [] selection, int rowCount, boolean isAdding) {
+    int[] rows = selection;
+    int left = rowCount;
+    int before = -1;
+    for (int column = 0; column < columns; column++) {
+      KeyNormalizer normalizer = normalizers[column];
+      if (isAdding || !(key[column] instanceof BytesVector)) {
+        current[column] = normalizer.normalize(key[column], selection, rowCount, isAdding);
+        continue;
+      }
+      if (before >= 0 && rowCount > 0) {
+        left = KeyNormalizer.selectKnown(current[before], rows, left, added);
+        rows = added;
+        if (left == 0) {
+          return false;
+        }
+        normalizer.ensureRows(selection == null ? rowCount : selection[rowCount - 1] + 1);
+      }
+      current[column] = normalizer.normalize(key[column], rows, left, false);
+      before = column;
+    }
+    return true;
   }
 
   private void setNullBits(Vector[] key, int @Nullable [] selection, int rowCount) {
