@@ -29,7 +29,7 @@ final class IndexBuilding {
   private final Queue<Chunk> chunks;
   private final BiFunction<Chunk, IndexWork, List<Runnable>> jobsOf;
   private final Queue<Runnable> jobs = new ArrayDeque<>();
-  private final IndexWork means;
+  private final IndexWork indexWork;
   private final AtomicInteger working = new AtomicInteger();
 
   private IndexBuilding(
@@ -40,7 +40,7 @@ final class IndexBuilding {
     this.chunks = new ArrayDeque<>(chunks);
     this.jobsOf = jobsOf;
     int sorters = Math.min(heapThreads(), scheduler.computeThreads());
-    this.means =
+    this.indexWork =
         new IndexWork(
             check, new Crew(scheduler.compute(), () -> Math.max(1, sorters / working.get())));
   }
@@ -90,7 +90,7 @@ final class IndexBuilding {
 
   private synchronized @Nullable Runnable next() {
     while (jobs.isEmpty() && !chunks.isEmpty()) {
-      jobs.addAll(jobsOf.apply(chunks.remove(), means));
+      jobs.addAll(jobsOf.apply(chunks.remove(), indexWork));
     }
     return jobs.poll();
   }

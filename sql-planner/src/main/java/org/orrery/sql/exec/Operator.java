@@ -36,7 +36,7 @@ public interface Operator extends AutoCloseable {
 
   /**
    * Promises, before the first batch, that the reader has a use for some columns only. The others
-   * may then be NULL. Only long inputs ask for the set, on any thread.
+   * may then be NULL or have wrong values. Only long inputs ask for the set, on any thread.
    */
   default void readOnly(Supplier<BitSet> columns) {}
 

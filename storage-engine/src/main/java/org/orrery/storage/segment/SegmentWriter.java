@@ -108,7 +108,7 @@ public final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  /** Has {@link #append} run a check before each block, which may throw to stop the work. */
+  /** Has a check run before each block, on the thread that encodes it. It may throw to stop. */
   public void checkBy(Runnable newCheck) {
     check = newCheck;
   }
@@ -226,6 +226,7 @@ public final class SegmentWriter implements AutoCloseable {
     void encode(int first, long bytesMax) {
       int end = (int) Math.min(rowCount, (long) first + GROUP_ROWS);
       for (int row = first; row < end && group.bytes() < bytesMax; ) {
+        check.run();
         int count = fill(row);
         group.add(vectors, 0, count);
         row += count;

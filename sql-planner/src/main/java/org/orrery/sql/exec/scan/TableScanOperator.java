@@ -95,6 +95,7 @@ public final class TableScanOperator implements Operator {
   /** Whether strings are read, which need not be decoded for unwanted rows. */
   private final boolean hasText;
 
+  /** Whether a join's filter may need the values of strings. */
   private final boolean hasKeyOfText;
 
   public TableScanOperator(PhysicalPlan.TableScan scan, Operators factory, ScanSplits splits) {

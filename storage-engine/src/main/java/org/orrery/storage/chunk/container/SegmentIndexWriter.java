@@ -145,7 +145,6 @@ final class SegmentIndexWriter {
     }
 
     private void fill(int first, int rows, Vector[] target) {
-      work.check().run();
       for (int i = 0; i < keys.size(); i++) {
         Key key = keys.get(i);
         for (int row = 0; row < rows; row++) {
