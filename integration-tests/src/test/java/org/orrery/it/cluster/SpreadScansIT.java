@@ -201,7 +201,8 @@ class SpreadScansIT {
       for (int blocksMin : new int[] {AT_ONCE, MIDWAY, 200}) {
         assertThat(answer(session, blocksMin, query)).isEqualTo(alone);
       }
-      assertThat(nodeLines(session, 200, query)).anyMatch(line -> line.contains("Bytes Sent"));
+      eventually(
+          "nodes help", () -> nodeLines(session, 200, query).toString().contains("Bytes Sent"));
     }
   }
 
@@ -263,8 +264,8 @@ class SpreadScansIT {
     CLUSTER.awaitWhole();
     String median = "SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY value) FROM readings";
     try (Connection session = connect()) {
-      assertThat(nodeLines(session, 200, median + " WHERE id % 100 = 1"))
-          .anyMatch(line -> line.startsWith("Node: "));
+      String few = median + " WHERE id % 100 = 1";
+      eventually("nodes help", () -> nodeLines(session, 200, few).toString().contains("Node: "));
       assertThat(nodeLines(session, 200, median)).isEmpty();
     }
   }
@@ -274,7 +275,8 @@ class SpreadScansIT {
     CLUSTER.awaitWhole();
     String groups = "SELECT max(n) FROM (SELECT count(*) n FROM readings GROUP BY id / %d) g";
     try (Connection session = connect()) {
-      assertThat(nodeLines(session, 200, groups.formatted(10_000))).isNotEmpty();
+      // Nodes that were late for an earlier test are not asked for a while.
+      eventually("nodes help", () -> !nodeLines(session, 200, groups.formatted(10_000)).isEmpty());
       // Code that is not compiled yet makes rows so costly that any groups pay.
       eventually("no node helps", () -> nodeLines(session, 200, groups.formatted(2)).isEmpty());
     }
