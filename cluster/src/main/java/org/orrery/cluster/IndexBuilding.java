@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Crew;
 import org.orrery.base.limit.HeapGuard;
@@ -36,13 +37,16 @@ final class IndexBuilding {
       List<Chunk> chunks,
       Scheduler scheduler,
       Runnable check,
+      LongConsumer rowsDone,
       BiFunction<Chunk, IndexWork, List<Runnable>> jobsOf) {
     this.chunks = new ArrayDeque<>(chunks);
     this.jobsOf = jobsOf;
     int sorters = Math.min(heapThreads(), scheduler.computeThreads());
     this.indexWork =
         new IndexWork(
-            check, new Crew(scheduler.compute(), () -> Math.max(1, sorters / working.get())));
+            check,
+            rowsDone,
+            new Crew(scheduler.compute(), () -> Math.max(1, sorters / working.get())));
   }
 
   private static int heapThreads() {
@@ -58,8 +62,9 @@ final class IndexBuilding {
       List<Chunk> chunks,
       Scheduler scheduler,
       Runnable check,
+      LongConsumer rowsDone,
       BiFunction<Chunk, IndexWork, List<Runnable>> jobsOf) {
-    var building = new IndexBuilding(chunks, scheduler, check, jobsOf);
+    var building = new IndexBuilding(chunks, scheduler, check, rowsDone, jobsOf);
     long segments = chunks.stream().mapToLong(each -> each.version().segments().length).sum();
     int threads =
         Math.clamp(Math.max(chunks.size(), segments), 1, Math.min(heapThreads(), THREADS_MAX));

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -356,13 +357,14 @@ final class LocalTables implements TableAccess {
   }
 
   @Override
-  public void buildIndexes(TableSchema schema, Runnable checkCancelled) {
+  public void buildIndexes(TableSchema schema, Runnable checkCancelled, LongConsumer rowsDone) {
     Runnable check = withRoom(checkCancelled);
     var sealing = new ArrayList<Chunk>();
     IndexBuilding.run(
         chunksOf(schema.storageId()),
         scheduler,
         check,
+        rowsDone,
         (chunk, work) -> {
           boolean wasSealing = chunk.version().isSealing();
           List<Runnable> jobs = chunk.indexBuilds(schema, work);
@@ -376,17 +378,18 @@ final class LocalTables implements TableAccess {
       maintenance.betweenRounds(() -> {}, checkCancelled);
       sealing.forEach(chunk -> finishSealing(chunk, checkCancelled));
       IndexBuilding.run(
-          sealing, scheduler, check, (chunk, work) -> chunk.indexBuilds(schema, work));
+          sealing, scheduler, check, _ -> {}, (chunk, work) -> chunk.indexBuilds(schema, work));
     }
   }
 
   @Override
-  public void renewIndexes(TableSchema schema, Runnable checkCancelled) {
+  public void renewIndexes(TableSchema schema, Runnable checkCancelled, LongConsumer rowsDone) {
     Runnable check = withRoom(checkCancelled);
     IndexBuilding.run(
         chunksOf(schema.storageId()),
         scheduler,
         check,
+        rowsDone,
         (chunk, work) -> chunk.indexRenewals(schema, work));
   }
 

@@ -206,7 +206,7 @@ class BoundedWaitsTest {
 
           lab.assertTimesOut(lab.tables()::checkpoint);
           lab.assertTimesOut(check -> lab.tables().compact(SERIES, chunkId, MergeScope.ALL, check));
-          lab.assertTimesOut(check -> lab.tables().buildIndexes(SERIES, check));
+          lab.assertTimesOut(check -> lab.tables().buildIndexes(SERIES, check, _ -> {}));
 
           slow.join();
           lab.assertGoesOn(chunkId);

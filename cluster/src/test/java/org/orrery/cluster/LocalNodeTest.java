@@ -80,10 +80,11 @@ class LocalNodeTest {
           throw OrreryException.of(SqlState.QUERY_CANCELED, "cancelled");
         };
 
-    assertThatThrownBy(() -> tables().buildIndexes(indexed, cancelled)).hasMessage("cancelled");
+    assertThatThrownBy(() -> tables().buildIndexes(indexed, cancelled, _ -> {}))
+        .hasMessage("cancelled");
     assertThat(TestTables.segmentFiles(disk, ".1.oidx")).isEmpty();
 
-    tables().buildIndexes(indexed, () -> {});
+    tables().buildIndexes(indexed, () -> {}, _ -> {});
     assertThat(TestTables.segmentFiles(disk, ".1.oidx")).hasSize(2);
   }
 

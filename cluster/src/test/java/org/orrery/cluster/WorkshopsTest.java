@@ -295,7 +295,7 @@ class WorkshopsTest {
 
           lab.node()
               .tables()
-              .buildIndexes(SERIES.indexedBy(List.of(List.of(3), List.of(1))), () -> {});
+              .buildIndexes(SERIES.indexedBy(List.of(List.of(3), List.of(1))), () -> {}, _ -> {});
 
           assertThat(segmentFiles(lab.disk(), ".oidx")).hasSize(2);
           assertThat(lab.followers().seals()).isOne();

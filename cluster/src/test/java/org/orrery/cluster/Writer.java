@@ -492,9 +492,9 @@ final class Writer {
 
   private void rebuildIndexes(TableAccess tables, String name) {
     TableSchema schema = schema(promised, name);
-    tables.renewIndexes(schema, () -> {});
+    tables.renewIndexes(schema, () -> {}, _ -> {});
     schema.indexes().forEach(columns -> tables.dropIndex(schema.storageId(), columns));
-    tables.buildIndexes(schema, () -> {});
+    tables.buildIndexes(schema, () -> {}, _ -> {});
   }
 
   private void dropChunk(TableAccess tables, String name) {

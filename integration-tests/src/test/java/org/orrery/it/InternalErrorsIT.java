@@ -126,11 +126,14 @@ class InternalErrorsIT {
       statement.execute(sql);
       return null;
     } catch (SQLException e) {
+      assertThat(connection().isClosed()).as("the session has ended with %s", sql).isFalse();
       String message = String.valueOf(e.getMessage());
       boolean isKnown = KNOWN.stream().anyMatch(message::contains);
       return INTERNAL_ERROR.equals(e.getSQLState()) && !isKnown ? message : null;
     } finally {
-      connection().rollback();
+      if (!connection().isClosed()) {
+        connection().rollback();
+      }
     }
   }
 }

@@ -14,10 +14,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.Meanwhile;
+import org.postgresql.PGConnection;
 
 /** What the server's log says of clients: who came, what they ran, what failed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -101,6 +104,63 @@ class ServerLogIT {
 
     assertThat(line("session.duration", "'slow'")).containsPattern(" millis=[0-9.]+ text=SELECT");
     assertThat(lines()).noneMatch(line -> line.contains("'quick'"));
+  }
+
+  @Test
+  void samplesOfStatementsAndTransactionsAreLogged() throws SQLException {
+    run(
+        "SET log_min_duration_sample = 0; SET log_statement_sample_rate = 0",
+        "SELECT 'never drawn'",
+        "SET log_statement_sample_rate = 1",
+        "SELECT 'always drawn'");
+    run(
+        "BEGIN; SET log_transaction_sample_rate = 1",
+        "SELECT 'begun before'",
+        "COMMIT",
+        "BEGIN; SET log_transaction_sample_rate = 0.000000001",
+        "SELECT 'drawn at its start'");
+
+    line("session.duration", "'always drawn'");
+    line("session.duration", "'drawn at its start'");
+    assertThat(lines())
+        .noneMatch(line -> line.contains("never drawn") || line.contains("begun before"));
+  }
+
+  @Test
+  void aLongWaitForALockIsLoggedWithItsHolder() throws SQLException {
+    try (Connection holder = connect("postgres", "");
+        Statement statement = holder.createStatement()) {
+      statement.execute("SELECT pg_advisory_lock(87)");
+      CompletableFuture<Boolean> waiter =
+          Meanwhile.ask(
+              () -> {
+                run(
+                    "SET log_lock_waits = on; SET deadlock_timeout = 10",
+                    "SELECT pg_advisory_lock(87)");
+                return true;
+              });
+
+      assertThat(line("session.lock_wait", "lock=\"ExclusiveLock on advisory lock ["))
+          .contains(" blocked_by=" + holder.unwrap(PGConnection.class).getBackendPID() + " ")
+          .endsWith("text=SELECT pg_advisory_lock(87)");
+      statement.execute("SELECT pg_advisory_unlock(87)");
+      assertThat(waiter.join()).isTrue();
+      assertThat(line("session.lock_acquired")).containsPattern(" millis=[0-9.]+ text=SELECT");
+    }
+  }
+
+  @Test
+  void statementsThatWriteManyTemporaryBytesAreLogged() throws SQLException {
+    String sort = "SELECT md5(g::text) AS %s FROM generate_series(1, 20000) g ORDER BY 1";
+    run(
+        "SET work_mem = '64kB'; SET log_temp_files = '1GB'",
+        sort.formatted("below_limit"),
+        "SET log_temp_files = '100kB'",
+        sort.formatted("above_limit"));
+
+    assertThat(line("session.temporary_files", "above_limit"))
+        .containsPattern(" files=[1-9][0-9]* bytes=[0-9]{6,} ");
+    assertThat(lines()).noneMatch(line -> line.contains("below_limit"));
   }
 
   @Test

@@ -51,6 +51,9 @@ public final class TransactionNumbers {
   /** No number beyond it is given. */
   private volatile long reservedEnd;
 
+  /** What {@link #leastOpen} gives; 0 until it is asked for or a transaction has ended. */
+  private volatile long leastOpen;
+
   @GuardedBy("lock")
   private final TreeSet<Long> open = new TreeSet<>();
 
@@ -119,6 +122,7 @@ public final class TransactionNumbers {
     lock.lock();
     try {
       open.add(number);
+      noteLeastOpen();
     } finally {
       lock.unlock();
     }
@@ -152,6 +156,7 @@ public final class TransactionNumbers {
     Locks.lockSoon(lock);
     try {
       open.remove(number);
+      noteLeastOpen();
       if (timestamp != 0) {
         int place = (int) (commitCount++ % COMMITS_KNOWN) * 2;
         committed[place] = number;
@@ -160,6 +165,24 @@ public final class TransactionNumbers {
     } finally {
       lock.unlock();
     }
+  }
+
+  @GuardedBy("lock")
+  private void noteLeastOpen() {
+    leastOpen = open.isEmpty() ? following() : open.first();
+  }
+
+  /** The least number of an open transaction, or else the next one. Mostly takes no lock. */
+  public long leastOpen() {
+    if (leastOpen == 0) {
+      lock.lock();
+      try {
+        noteLeastOpen();
+      } finally {
+        lock.unlock();
+      }
+    }
+    return leastOpen;
   }
 
   /** A transaction that is about to {@link #end} is known never to commit. */

@@ -70,9 +70,9 @@ public final class ClusterTransaction implements Transaction {
   private Map<Long, Integer> afterMoves = Map.of();
 
   private UnaryOperator<TableSchema> settled = UnaryOperator.identity();
-  private long transactionId;
-  private long number;
-  private boolean isDone;
+  private volatile long transactionId;
+  private volatile long number;
+  private volatile boolean isDone;
   private boolean skipsKeys;
   private final HeldSnapshots snapshots;
 
@@ -100,7 +100,10 @@ public final class ClusterTransaction implements Transaction {
     TimestampOracle oracle = context.oracle();
     this.snapshots =
         new HeldSnapshots(
-            oracle, isolation, notes == null ? oracle::openSnapshot : () -> openSnapshot(notes));
+            oracle,
+            context.numbers(),
+            isolation,
+            notes == null ? oracle::openSnapshot : () -> openSnapshot(notes));
     this.requests =
         new OwnerRequests(
             context,
@@ -186,12 +189,12 @@ public final class ClusterTransaction implements Transaction {
   }
 
   @Override
-  public boolean hasNumber() {
-    return number != 0;
+  public Numbers numbers() {
+    return isDone ? Numbers.NONE : new Numbers(transactionId, number, snapshots.oldestUnseen());
   }
 
   @Override
-  public TransactionSnapshot numbers(Snapshot snapshot) {
+  public TransactionSnapshot seenBy(Snapshot snapshot) {
     return context.numbers().at(snapshot.readTimestamp());
   }
 

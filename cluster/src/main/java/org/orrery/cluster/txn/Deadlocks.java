@@ -22,9 +22,7 @@ final class Deadlocks {
           .append("Process ")
           .append(waiter.session.waits().processId())
           .append(" waits for ")
-          .append(waiter.mode.shown())
-          .append(" on ")
-          .append(describe(waiter.tag))
+          .append(wanted(waiter))
           .append("; blocked by process ")
           .append(next.session.waits().processId())
           .append('.');
@@ -32,6 +30,11 @@ final class Deadlocks {
     return OrreryException.of(SqlState.DEADLOCK_DETECTED, "deadlock detected")
         .withDetail(detail.toString())
         .withHint("See server log for query details.");
+  }
+
+  /** What a session waits for, in PostgreSQL's words. */
+  static String wanted(Waiter waiter) {
+    return waiter.mode.shown() + " on " + describe(waiter.tag);
   }
 
   private static String describe(LockTag tag) {

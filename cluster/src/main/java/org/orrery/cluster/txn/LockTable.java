@@ -24,6 +24,7 @@ import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockSpace;
 import org.orrery.storage.api.lock.LockTag;
 import org.orrery.storage.api.lock.LockWaits;
+import org.orrery.storage.api.lock.LockWaits.LongWait;
 import org.orrery.storage.api.lock.SessionLocks;
 
 /**
@@ -390,6 +391,7 @@ public final class LockTable implements LockSpace {
     long start = clock.nanos();
     long lockTimeout = waits.lockTimeoutNanos() == 0 ? Long.MAX_VALUE : waits.lockTimeoutNanos();
     long deadlockTimeout = waits.deadlockTimeoutNanos();
+    boolean isLong = false;
     while (!waiter.isDone) {
       waits.checkCancelled();
       long waited = clock.nanos() - start;
@@ -403,12 +405,36 @@ public final class LockTable implements LockSpace {
         if (!cycle.isEmpty()) {
           throw Deadlocks.error(cycle);
         }
+        isLong = true;
+        if (!waiter.isDone) {
+          report(waiter, waited);
+        }
         continue;
       }
       long left = Math.min(lockTimeout, deadlockTimeout);
       left = left == Long.MAX_VALUE ? left : left - waited;
       sleep(waiter, Math.min(left, waits.nanosLeft()));
     }
+    if (isLong && waiter.refusal == null) {
+      report(waiter, clock.nanos() - start);
+    }
+  }
+
+  /** Frees the mutex meanwhile, as a sleep does: writing to the log may take time. */
+  @GuardedBy("mutex")
+  private void report(Waiter waiter, long nanos) {
+    List<Integer> blockers = waiter.isDone ? List.of() : processIds(blockers(waiter));
+    var wait = new LongWait(Deadlocks.wanted(waiter), nanos, blockers, waiter.isDone);
+    mutex.unlock();
+    try {
+      waiter.session.waits().waited(wait);
+    } finally {
+      mutex.lock();
+    }
+  }
+
+  private static List<Integer> processIds(Set<LockSession> sessions) {
+    return sessions.stream().map(each -> each.waits().processId()).toList();
   }
 
   @GuardedBy("mutex")
@@ -490,9 +516,7 @@ public final class LockTable implements LockSpace {
     try {
       for (Map.Entry<LockSession, Waiter> each : waiting.entrySet()) {
         if (each.getKey().waits().processId() == processId && !each.getValue().isDone) {
-          return blockers(each.getValue()).stream()
-              .map(blocker -> blocker.waits().processId())
-              .toList();
+          return processIds(blockers(each.getValue()));
         }
       }
       return List.of();

@@ -32,6 +32,7 @@ final class InboundBytes implements ByteSource {
   private final ByteGauge gauge;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+  private volatile boolean isAtSocket;
 
   @GuardedBy("lock")
   private final Deque<ByteBuf> chunks = new ArrayDeque<>();
@@ -246,16 +247,29 @@ final class InboundBytes implements ByteSource {
   }
 
   /** Sleeps until the socket has bytes or the session is woken; gives what it receives then. */
-  private static int awaitBytes(OwnSocket socket) {
+  private int awaitBytes(OwnSocket socket) {
+    isAtSocket = true;
     try {
       socket.await();
     } catch (IOException | ClosedSelectorException e) {
       return -1;
+    } finally {
+      isAtSocket = false;
     }
     if (Thread.currentThread().isInterrupted()) {
       throw interrupted(new InterruptedException());
     }
     return socket.receive();
+  }
+
+  /** Whether the session sleeps until more bytes come. Any thread. */
+  boolean isAwaited() {
+    lock.lock();
+    try {
+      return isAtSocket || lock.hasWaiters(changed);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Waits until a read would not wait (true) or a thread calls {@link #wake} (false). */

@@ -175,6 +175,16 @@ final class OutboundBytes {
     }
   }
 
+  /** Whether the session waits for the socket to take bytes. Any thread. */
+  boolean isAwaited() {
+    lock.lock();
+    try {
+      return lock.hasWaiters(changed);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void completed(int length) {
     lock.lock();
     try {

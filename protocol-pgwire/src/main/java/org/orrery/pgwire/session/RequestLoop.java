@@ -53,6 +53,7 @@ final class RequestLoop {
     while (state != SessionState.TERMINATED) {
       Frame frame = nextFrame();
       if (frame == null) {
+        session.deserted();
         return null;
       }
       if (isRepeating != connection.isRepeating()) {

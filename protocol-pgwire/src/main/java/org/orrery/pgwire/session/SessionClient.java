@@ -42,6 +42,16 @@ final class SessionClient implements ClientChannel {
   }
 
   @Override
+  public boolean isAwaitedToSend() {
+    return connection.inbound().isAwaited();
+  }
+
+  @Override
+  public boolean isAwaitedToRead() {
+    return connection.outbound().isAwaited();
+  }
+
+  @Override
   public int processId() {
     return processId;
   }

@@ -89,6 +89,9 @@ public interface BackendSession extends AutoCloseable {
   /** The client is about to be told that its session ends for this reason. */
   default void ending(OrreryException reason) {}
 
+  /** The client is gone without a word. */
+  default void deserted() {}
+
   /** Asks the running request to stop with {@code 57014}. Any thread; harmless when idle. */
   void cancel();
 

@@ -34,6 +34,16 @@ public interface ClientChannel {
     return false;
   }
 
+  /** Whether the session waits for the client to send more. Any thread. */
+  default boolean isAwaitedToSend() {
+    return false;
+  }
+
+  /** Whether the session waits for the client to read what it has been sent. Any thread. */
+  default boolean isAwaitedToRead() {
+    return false;
+  }
+
   /** Null unless another node relays the client, and can read its present message. */
   default @Nullable ValuesPacking valuesPacking() {
     return null;

@@ -26,10 +26,13 @@ import org.orrery.sql.statistics.ServerStatistics;
 import org.orrery.sql.statistics.StatementCounters;
 import org.orrery.sql.statistics.StatementStatistics;
 
-/** {@code pg_stat_statements}: what of a statement is not counted is 0, as there are no blocks. */
+/** {@code pg_stat_statements}: what of a statement is not counted is 0. */
 final class StatementFunctions {
 
   private static final String HIDDEN = "<insufficient privilege>";
+
+  /** The unit of temporary files, as {@code block_size} shows it. */
+  private static final int BLOCK_BYTES = 8192;
 
   private static final List<OutputColumn> COLUMNS =
       List.of(
@@ -155,6 +158,11 @@ final class StatementFunctions {
     row.add(counts.mean());
     row.add(counts.deviation());
     row.add(counts.rows());
+    while (!COLUMNS.get(row.size()).name().equals("temp_blks_read")) {
+      row.add(0);
+    }
+    row.add(Math.ceilDiv(counts.files().readBytes(), BLOCK_BYTES));
+    row.add(Math.ceilDiv(counts.files().writtenBytes(), BLOCK_BYTES));
     while (row.size() < COLUMNS.size()) {
       row.add(COLUMNS.get(row.size()).type() == NUMERIC ? "0" : 0);
     }

@@ -53,13 +53,16 @@ import org.orrery.sql.session.Names;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.RerunOperator;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CommandProgress.Command;
+import org.orrery.sql.statistics.CopyCounts;
 import org.orrery.storage.api.lock.LockMode;
 
-/** COPY. */
+/** One COPY. */
 public final class CopyCommand {
 
   private final SessionAccess session;
   private final Function<PreparableStatement, PlannedStatement> planner;
+  private final CopyCounts counts = new CopyCounts();
 
   public CopyCommand(
       SessionAccess session, Function<PreparableStatement, PlannedStatement> planner) {
@@ -78,19 +81,23 @@ public final class CopyCommand {
     }
     CopyOptions options = CopyOptions.read(copy.options(), copy.from());
     long rows;
-    if (file == null) {
-      rows =
-          copy.from()
-              ? from(copy, options, receiver::copyIn)
-              : to(copy, options, receiver::copyOut);
-    } else {
-      rows = withFile(copy, options, file);
+    Relation named = copy.table() == null ? null : Names.find(session, copy.table());
+    Command command = copy.from() ? Command.COPY_FROM : Command.COPY_TO;
+    try (var _ = session.progress().begin(command, named == null ? 0 : named.oid(), counts)) {
+      if (file == null) {
+        rows =
+            copy.from()
+                ? from(copy, options, receiver::copyIn)
+                : to(copy, options, receiver::copyOut);
+      } else {
+        rows = withFile(copy, options, file);
+      }
     }
     return "COPY " + rows;
   }
 
   private long withFile(Copy copy, CopyOptions options, String name) {
-    try (var file = new ServerFile(session, name)) {
+    try (var file = new ServerFile(session, name, counts)) {
       return copy.from()
           ? from(copy, options, (_, _, _) -> file.read())
           : to(copy, options, (_, _) -> file.write());
@@ -168,14 +175,15 @@ public final class CopyCommand {
     boolean isBinary = options.format() == CopyOptions.Format.BINARY;
     CopyFrom writer;
     try {
-      writer = new CopyFrom(session, relation, table, columns, where);
+      writer = new CopyFrom(session, relation, table, columns, where, counts);
     } catch (OrreryException e) {
       // Scripts have their data behind the statement, which psql skips only once they have begun.
       CopyInput _ = source.begin(isBinary, columns.size());
       throw e;
     }
     Supplier<byte @Nullable []> recipe = () -> writer.recipe(options, format()).encode();
-    CopyInput data = encoding.decoded(source.begin(isBinary, columns.size(), recipe));
+    CopyInput data =
+        encoding.decoded(new CountedInput(source.begin(isBinary, columns.size(), recipe), counts));
     return writer.run(CopyReader.of(shown, columns, data, options), data, recipe);
   }
 
@@ -331,7 +339,11 @@ public final class CopyCommand {
     boolean isBinary = options.format() == CopyOptions.Format.BINARY;
     var writer =
         new CopyTo(
-            options, columns, format(), encoding.encoded(target.begin(isBinary, columns.size())));
+            options,
+            columns,
+            format(),
+            encoding.encoded(target.begin(isBinary, columns.size())),
+            counts);
     writer.start();
     long count = isHypertable(copy) ? 0 : session.whileRunning(plan, () -> write(plan, writer));
     writer.finish();

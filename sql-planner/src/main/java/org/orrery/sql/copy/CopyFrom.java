@@ -31,6 +31,7 @@ import org.orrery.sql.exec.write.Write;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.session.PlanningAccess;
 import org.orrery.sql.session.StatementPlanner.TableExpressions;
+import org.orrery.sql.statistics.CopyCounts;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.TableSchema.Dimension;
 
@@ -47,7 +48,7 @@ final class CopyFrom {
   private final ColumnEvaluators row;
 
   private final @Nullable Evaluator wanted;
-  private long wantedCount;
+  private final CopyCounts counts;
 
   /**
    * Into a table.
@@ -60,7 +61,9 @@ final class CopyFrom {
       Relation relation,
       TableEntry table,
       List<CopyColumn> columns,
-      @Nullable Expr where) {
+      @Nullable Expr where,
+      CopyCounts counts) {
+    this.counts = counts;
     this.columns = columns;
     this.context = session.execution();
     this.compiler = new OperatorFactory(context).expressions();
@@ -173,7 +176,7 @@ final class CopyFrom {
               .getLong(0);
       write.reportAppended(true);
       // PostgreSQL counts the rows that INSTEAD OF triggers leave out, too.
-      return plan.target().isWrittenByTriggers() ? wantedCount : written;
+      return plan.target().isWrittenByTriggers() ? counts.rows() : written;
     } catch (OrreryException e) {
       throw ReadableColumns.withKey(e, context);
     }
@@ -225,7 +228,7 @@ final class CopyFrom {
   private Batch completed(Batch read) {
     var rows = new Batch(row.evaluate(read), read.size());
     rows = wanted == null ? rows : BatchViews.holding(rows, wanted);
-    wantedCount += rows.size();
+    counts.addRows(rows.size(), read.size() - rows.size());
     return rows;
   }
 }

@@ -8,6 +8,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.pgwire.spi.ResultSink.CopyOutput;
+import org.orrery.sql.statistics.CopyCounts;
 
 /** Writes rows in one of COPY's formats. */
 final class CopyTo {
@@ -17,12 +18,19 @@ final class CopyTo {
   private final List<ResultColumn> columns;
   private final FormatSettings settings;
   private final CopyOutput target;
+  private final CopyCounts counts;
   private final boolean[] forceQuote;
   private final ByteSink out = new ByteSink(256);
   private final ByteSink value = new ByteSink(64);
+  private long uncountedBytes;
 
   CopyTo(
-      CopyOptions options, List<ResultColumn> columns, FormatSettings settings, CopyOutput target) {
+      CopyOptions options,
+      List<ResultColumn> columns,
+      FormatSettings settings,
+      CopyOutput target,
+      CopyCounts counts) {
+    this.counts = counts;
     this.options = options;
     this.stops = StopBytes.of(options);
     this.columns = columns;
@@ -61,6 +69,9 @@ final class CopyTo {
         writeText(batch, row);
       }
     }
+    counts.addRows(batch.size(), 0);
+    counts.addBytes(uncountedBytes);
+    uncountedBytes = 0;
   }
 
   void finish() {
@@ -115,6 +126,7 @@ final class CopyTo {
 
   private void send() {
     target.write(out.array(), 0, out.length());
+    uncountedBytes += out.length();
     out.truncate(0);
   }
 

@@ -17,6 +17,7 @@ import org.orrery.pgwire.spi.ResultSink.CopyOutput;
 import org.orrery.sql.catalog.PredefinedRoles;
 import org.orrery.sql.parser.ast.UtilityStatement.Copy;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CopyCounts;
 
 /** A file of the server's machine that COPY reads or writes for a privileged role. One use. */
 final class ServerFile implements AutoCloseable {
@@ -25,10 +26,12 @@ final class ServerFile implements AutoCloseable {
 
   private final MachineFiles files;
   private final String name;
+  private final CopyCounts counts;
   private @Nullable Closeable open;
 
   /** The file of an absolute path, which is opened when it is read or written. */
-  ServerFile(SessionAccess session, String name) {
+  ServerFile(SessionAccess session, String name, CopyCounts counts) {
+    this.counts = counts;
     this.files = session.machineFiles();
     this.name = name;
   }
@@ -63,6 +66,7 @@ final class ServerFile implements AutoCloseable {
   CopyInput read() {
     InputStream file;
     try {
+      counts.useFile(files.status(place()).bytes());
       file = files.read(place());
     } catch (IOException e) {
       throw unopened("reading", e)
@@ -88,6 +92,7 @@ final class ServerFile implements AutoCloseable {
     }
     OutputStream file;
     try {
+      counts.useFile(0);
       file = new BufferedOutputStream(files.write(place()), PIECE_BYTES);
     } catch (IOException e) {
       throw unopened("writing", e)

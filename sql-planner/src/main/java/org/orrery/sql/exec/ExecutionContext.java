@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private @Nullable PlanMeasures measures;
   private @Nullable Restarts restarts;
   private @Nullable UnreadValues unread;
+  private LongConsumer insertWatcher = _ -> {};
   private boolean needsAllRows;
   private boolean isUndone;
   private boolean isOfOneThread;
@@ -290,6 +292,17 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     } else if (!changes.isEmpty()) {
       session(KeyListener.class).changed(this, changes, mayBeGone);
     }
+  }
+
+  /** Has the size of each batch told that a plain INSERT has written; returns this execution. */
+  public ExecutionContext watchingInserts(LongConsumer watcher) {
+    insertWatcher = watcher;
+    return this;
+  }
+
+  /** See {@link #watchingInserts}. */
+  public void inserted(int rowCount) {
+    insertWatcher.accept(rowCount);
   }
 
   /** Threads for parallel operators. */
@@ -524,6 +537,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   @Override
   public void leaveTrace() {
     session.leaveTrace();
+  }
+
+  @Override
+  public void setSleeping(boolean isSleeping) {
+    session.setSleeping(isSleeping);
   }
 
   /** Any thread. */

@@ -39,6 +39,9 @@ public interface EvaluationContext {
    */
   default void leaveTrace() {}
 
+  /** Says whether the statement only lets time pass, for those who watch it. Any thread. */
+  default void setSleeping(boolean isSleeping) {}
+
   /** Throws {@code 57014} when the statement was cancelled or timed out. Called once per batch. */
   void checkCancelled();
 

@@ -7,10 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.base.seam.Clock;
+import org.orrery.base.seam.Rng;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.lexer.LoggedText;
+import org.orrery.sql.statistics.FileUse;
+import org.orrery.storage.api.lock.LockWaits.LongWait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,7 @@ public final class SessionLog {
 
   private final SessionSettings settings;
   private final Clock clock;
+  private final Rng rng;
   private final String who;
   private final boolean isSilent;
   private final Source source;
@@ -57,6 +62,9 @@ public final class SessionLog {
 
   private long begunNanos;
 
+  /** Whether the open transaction was drawn to have all its statements written. */
+  private boolean isSampled;
+
   /**
    * The log of a session that begins.
    *
@@ -64,9 +72,10 @@ public final class SessionLog {
    * @param isSilent for a session of the server's own, of which nothing is written
    */
   public SessionLog(
-      SessionSettings settings, Clock clock, String who, boolean isSilent, Source source) {
+      SessionSettings settings, Clock clock, Rng rng, String who, boolean isSilent, Source source) {
     this.settings = settings;
     this.clock = clock;
+    this.rng = rng;
     this.who = who;
     this.isSilent = isSilent;
     this.source = source;
@@ -113,11 +122,20 @@ public final class SessionLog {
     }
   }
 
+  /** The next request begins a transaction. */
+  public void drawTransaction() {
+    isSampled = isDrawn(wanted().transactionRate());
+  }
+
   /** A request with this text has arrived. */
   public void arrived(String sql) {
     text = sql;
     isWritten = false;
     begunNanos = !isSilent && wanted().isTimed() ? clock.nanos() : 0;
+  }
+
+  private boolean isDrawn(double rate) {
+    return rate > 0 && rng.nextInt(Integer.MAX_VALUE) < rate * Integer.MAX_VALUE;
   }
 
   /** The request is served. An idle session must not hold on to its text, which may be long. */
@@ -152,7 +170,8 @@ public final class SessionLog {
     LogSettings now = wanted();
     return !isSilent
         && (now.hasDuration()
-            || now.slowNanosMin() == 0
+            || isSampled
+            || Math.min(now.slowNanosMin(), now.sampledNanosMin()) == 0
             || (now.group() != StatementGroup.NONE && isWanted(statement)));
   }
 
@@ -171,7 +190,10 @@ public final class SessionLog {
       return;
     }
     long nanos = clock.nanos() - begunNanos;
-    boolean isSlow = nanos >= now.slowNanosMin();
+    boolean isSlow =
+        isSampled
+            || nanos >= now.slowNanosMin()
+            || (nanos >= now.sampledNanosMin() && isDrawn(now.statementRate()));
     if (!isSlow && !now.hasDuration()) {
       return;
     }
@@ -182,6 +204,35 @@ public final class SessionLog {
           "session.duration {} millis={}{} text={}", who, millis, parameters, LoggedText.of(text));
     } else {
       LOG.info("session.duration {} millis={}", who, millis);
+    }
+  }
+
+  /** The request has used temporary files, which are gone now. */
+  public void used(FileUse files) {
+    long kilobytesMin = settings.number("log_temp_files");
+    if (!isSilent && kilobytesMin >= 0 && files.writtenBytes() >= kilobytesMin << 10) {
+      LOG.info(
+          "session.temporary_files {} files={} bytes={} text={}",
+          who,
+          files.files(),
+          files.writtenBytes(),
+          LoggedText.of(text));
+    }
+  }
+
+  /** The request has waited for a lock for longer than {@code deadlock_timeout}. */
+  public void waited(LongWait wait) {
+    if (!isSilent && settings.isOn("log_lock_waits")) {
+      LOG.info(
+          "session.{} {} lock={} millis={}{} text={}",
+          wait.isOver() ? "lock_acquired" : "lock_wait",
+          who,
+          value(wait.lock()),
+          "%.3f".formatted(wait.nanos() / NANOS_PER_MILLI),
+          wait.isOver()
+              ? ""
+              : " blocked_by=" + String.join(",", Each.mapped(wait.blockers(), String::valueOf)),
+          LoggedText.of(text));
     }
   }
 

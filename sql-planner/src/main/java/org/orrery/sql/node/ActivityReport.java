@@ -3,14 +3,23 @@ package org.orrery.sql.node;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.Clock;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.pgwire.spi.BackendSession.TransactionStatus;
 import org.orrery.pgwire.spi.ClientChannel;
 import org.orrery.sql.catalog.DatabaseEntry;
 import org.orrery.sql.catalog.RoleEntry;
+import org.orrery.sql.node.transaction.SessionTransaction;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionActivity.State;
+import org.orrery.sql.pgcatalog.SessionActivity.Wait;
+import org.orrery.sql.pgcatalog.SessionActivity.Work;
+import org.orrery.sql.statistics.CommandProgress;
+import org.orrery.sql.statistics.SessionCounters;
+import org.orrery.sql.statistics.SessionCounters.Count;
 
 /**
  * What a session tells others of itself. The session's thread reports, any thread reads; each
@@ -37,15 +46,20 @@ final class ActivityReport {
   private final RoleEntry role;
   private final SessionSettings settings;
   private final Clock clock;
+  private final SessionCounters counters;
   private volatile long startMicros;
   private volatile Moment latest;
+  private volatile long queryId;
+  private volatile boolean isSleeping;
 
   ActivityReport(
       ClientChannel client,
       DatabaseEntry database,
       RoleEntry role,
       SessionSettings settings,
-      Clock clock) {
+      Clock clock,
+      SessionCounters counters) {
+    this.counters = counters;
     this.client = client;
     this.database = database;
     this.role = role;
@@ -74,7 +88,7 @@ final class ActivityReport {
   }
 
   /** The newest report. */
-  SessionActivity latest() {
+  SessionActivity latest(SessionTransaction transaction, @Nullable CommandProgress progress) {
     Moment moment = latest;
     boolean isTracked = moment.isTracked;
     return new SessionActivity(
@@ -90,11 +104,66 @@ final class ActivityReport {
         isTracked ? moment.queryMicros : 0,
         isTracked ? moment.changeMicros : 0,
         isTracked ? moment.state : State.DISABLED,
-        moment.query);
+        moment.query,
+        new Work(
+            isTracked ? queryId : 0,
+            transaction.numbers(),
+            awaited(transaction),
+            isTracked ? progress : null));
+  }
+
+  private @Nullable Wait awaited(SessionTransaction transaction) {
+    if (isSleeping) {
+      return Wait.SLEEP;
+    }
+    if (transaction.isCommitting()) {
+      return Wait.COMMIT;
+    }
+    return client.isAwaitedToRead()
+        ? Wait.CLIENT_WRITE
+        : client.isAwaitedToSend() ? Wait.CLIENT_READ : null;
+  }
+
+  /** The statement that begins is known by this number in {@code pg_stat_statements}, or by 0. */
+  void identify(long statementId) {
+    if (queryId != statementId) {
+      queryId = statementId;
+    }
+  }
+
+  /** Any thread. */
+  void setSleeping(boolean newValue) {
+    isSleeping = newValue;
+  }
+
+  /** Counts the time since the last change of the state, which is about to change again. */
+  void countTime(long nowMicros) {
+    Moment last = latest;
+    Count count =
+        switch (last.state) {
+          case ACTIVE -> Count.ACTIVE_TIME;
+          case IDLE_IN_TRANSACTION, IDLE_IN_FAILED_TRANSACTION -> Count.IDLE_IN_TRANSACTION_TIME;
+          case IDLE, DISABLED -> Count.OTHER_TIME;
+        };
+    counters.add(count, Math.max(0, nowMicros - last.changeMicros));
+  }
+
+  /** Counts a session that ends for a reason; for none if its client is gone without a word. */
+  void ending(@Nullable OrreryException reason) {
+    SqlState state = reason == null ? SqlState.CONNECTION_FAILURE : reason.state();
+    counters.add(
+        switch (state) {
+          case CONNECTION_FAILURE -> Count.ABANDONED;
+          case ADMIN_SHUTDOWN -> Count.KILLED;
+          default -> Count.FATAL;
+        },
+        1);
   }
 
   /** A request with this text has arrived. */
   void running(String query, long micros) {
+    countTime(micros);
+    identify(0);
     latest = moment(latest.transactionMicros, micros, micros, State.ACTIVE, cut(query));
   }
 
@@ -125,12 +194,14 @@ final class ActivityReport {
           case IN_TRANSACTION -> State.IDLE_IN_TRANSACTION;
           case FAILED -> State.IDLE_IN_FAILED_TRANSACTION;
         };
+    long now = clock.wallMicros();
+    countTime(now);
     Moment last = latest;
     latest =
         moment(
             status == TransactionStatus.IDLE ? 0 : transactionMicros,
             last.queryMicros,
-            clock.wallMicros(),
+            now,
             state,
             last.query);
   }

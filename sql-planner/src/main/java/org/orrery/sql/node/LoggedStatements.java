@@ -30,7 +30,12 @@ record LoggedStatements(
                 address());
     var log =
         new SessionLog(
-            session.settings(), session.node().clock(), who, client.isBackground(), this);
+            session.settings(),
+            session.node().clock(),
+            session.node().rng(),
+            who,
+            client.isBackground(),
+            this);
     Encryption encryption = client.encryption();
     log.connected(encryption == null ? "none" : encryption.version());
     return log;

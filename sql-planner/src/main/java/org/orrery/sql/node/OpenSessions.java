@@ -15,6 +15,7 @@ import org.orrery.sql.node.literal.ChangingLiterals;
 import org.orrery.sql.notify.Channels;
 import org.orrery.sql.pgcatalog.SessionActivity;
 import org.orrery.sql.pgcatalog.SessionDirectory;
+import org.orrery.sql.statistics.SessionCounters;
 
 /** The sessions that clients have open, by process id. */
 public final class OpenSessions implements SessionDirectory {
@@ -53,7 +54,7 @@ public final class OpenSessions implements SessionDirectory {
     int processId = session.client().processId();
     if (processId != 0) {
       byProcess.put(processId, session);
-      session.counters().sessionBegan();
+      session.counters().sessions().add(SessionCounters.Count.BEGUN, 1);
     }
   }
 

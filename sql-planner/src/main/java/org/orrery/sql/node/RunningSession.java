@@ -64,6 +64,8 @@ import org.orrery.sql.session.StatementPlanner;
 import org.orrery.sql.session.StatementRunner;
 import org.orrery.sql.session.TemporaryTables;
 import org.orrery.sql.session.Variables;
+import org.orrery.sql.statistics.FileUse;
+import org.orrery.sql.statistics.SessionProgress;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.sql.table.AlteredTables;
 import org.orrery.storage.api.RowLock;
@@ -92,6 +94,7 @@ final class RunningSession implements SessionAccess {
   private final TemporaryTables temporaryTables = new TemporaryTables(this);
   private final RandomNumbers randomNumbers;
   private final SpillFiles files;
+  private final SessionProgress progress = new SessionProgress();
   private @Nullable StatementContext statement;
   private Given given = Given.NOTHING;
 
@@ -217,6 +220,16 @@ final class RunningSession implements SessionAccess {
     boolean isChosen = settings().value("work_mem").source() != SettingSource.DEFAULT;
     long workBytes = isChosen ? settings().number("work_mem") << 10 : Long.MAX_VALUE;
     return session.node().memory().query(workBytes, settings().real("hash_mem_multiplier"), files);
+  }
+
+  /** What the session's temporary files that are gone have been used for. */
+  FileUse fileUse() {
+    return files.use();
+  }
+
+  @Override
+  public SessionProgress progress() {
+    return progress;
   }
 
   /** How the session's statements are read. */

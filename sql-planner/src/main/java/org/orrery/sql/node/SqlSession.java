@@ -107,7 +107,7 @@ public final class SqlSession implements BackendSession {
             .locks()
             .open(
                 new SessionWaits(
-                    client.processId(), settings, cancellation, client.isBackground()));
+                    client.processId(), settings, cancellation, client.isBackground(), this::log));
     this.channels =
         new SessionChannels(node.sessions().channels(database), client.processId(), client::wake);
     this.counters = node.statistics().database(database.oid());
@@ -126,7 +126,8 @@ public final class SqlSession implements BackendSession {
     this.timer = new StatementTimer(node, client);
     this.meter = new StatementMeter(this, statements);
     this.statementMicros = node.clock().wallMicros();
-    this.activity = new ActivityReport(client, database, role, settings, node.clock());
+    this.activity =
+        new ActivityReport(client, database, role, settings, node.clock(), counters.sessions());
     this.log = new LoggedStatements(this, statements, portals, client).open(database, role);
     this.notices = new SessionNotices(settings, access.routines(), log, client);
     this.repetition = new Repetition(statements, access.routines());
@@ -188,6 +189,10 @@ public final class SqlSession implements BackendSession {
   private void arrived(String sql) {
     statementMicros = node.clock().wallMicros();
     activity.running(sql, statementMicros);
+    meter.countFiles();
+    if (transaction.state() == State.NONE) {
+      log.drawTransaction();
+    }
     log.arrived(sql);
   }
 
@@ -196,6 +201,7 @@ public final class SqlSession implements BackendSession {
     listedJson.clear();
     sequenceValues.dropUnused();
     timer.end();
+    meter.countFiles();
     log.rest();
     report();
     activity.resting(status(), transaction.startMicros());
@@ -208,7 +214,7 @@ public final class SqlSession implements BackendSession {
     beginStatement(statement);
     portals.close("");
     timer.begin();
-    meter.begin();
+    meter.begin(statement, part.text());
     String tag;
     Portal portal;
     try (Execution execution = router.start(part, sink)) {
@@ -256,6 +262,7 @@ public final class SqlSession implements BackendSession {
   }
 
   private void endStatement() {
+    transaction.numberWriter();
     if (transaction.state() == State.NONE) {
       // A COMMIT or ROLLBACK closed the transaction, and its portals with it.
       portals.endTransaction();
@@ -313,7 +320,7 @@ public final class SqlSession implements BackendSession {
     }
     beginStatement(statement);
     timer.begin();
-    meter.begin();
+    meter.begin(statement, portal.sql());
     try {
       Execution execution = portal.execution();
       if (execution == null) {
@@ -370,10 +377,12 @@ public final class SqlSession implements BackendSession {
 
   /** Runs a trial of executions like a portal's. Both return how many of these have run. */
   int runBundle(Portal model, IntSupplier trial) {
-    beginStatement(Objects.requireNonNull(model.statement()));
+    Statement statement = Objects.requireNonNull(model.statement());
+    beginStatement(statement);
     timer.begin();
-    meter.begin();
+    meter.begin(statement, model.sql());
     int count = trial.getAsInt();
+    transaction.numberWriter();
     timer.standsFor(count);
     return count;
   }
@@ -434,6 +443,12 @@ public final class SqlSession implements BackendSession {
   @Override
   public void ending(OrreryException reason) {
     log.failed(reason, true);
+    activity.ending(reason);
+  }
+
+  @Override
+  public void deserted() {
+    activity.ending(null);
   }
 
   @Override
@@ -495,6 +510,8 @@ public final class SqlSession implements BackendSession {
       locks.close();
       channels.close();
       node.sessions().remove(this);
+      meter.countFiles();
+      activity.countTime(node.clock().wallMicros());
       log.disconnected();
       if (isLoadingDump()) {
         node.jobs().wake();
@@ -525,7 +542,7 @@ public final class SqlSession implements BackendSession {
 
   /** What the session does now. Any thread. */
   SessionActivity activity() {
-    return activity.latest();
+    return activity.latest(transaction, access.progress().running());
   }
 
   /** What catalogs show of prepared statements and portals. */

@@ -150,6 +150,11 @@ final class StatementContext implements EvaluationContext {
   }
 
   @Override
+  public void setSleeping(boolean isSleeping) {
+    session.activityReport().setSleeping(isSleeping);
+  }
+
+  @Override
   public void checkCancelled() {
     session.cancellation().check();
   }

@@ -5,17 +5,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.RoleEntry;
 import org.orrery.sql.node.portal.Portal;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.parser.ast.UtilityStatement;
 import org.orrery.sql.parser.lexer.LoggedText;
 import org.orrery.sql.parser.lexer.QueryShape;
+import org.orrery.sql.statistics.FileUse;
 
 /**
- * Measures what the client runs in a database that has {@code pg_stat_statements}. Thread: the
- * session's.
+ * Measures a session's temporary files, and its statements in a database that has {@code
+ * pg_stat_statements}. Thread: the session's.
  */
 final class StatementMeter {
 
@@ -32,9 +32,17 @@ final class StatementMeter {
         }
       };
 
-  private @Nullable RoleEntry user;
+  /** Null unless the running statement is measured. */
+  private @Nullable QueryShape shape;
+
+  /** The text of {@link #shape} between two fetches of its rows. */
+  private @Nullable String suspendedSql;
+
+  private int userOid;
   private int database;
   private long begunNanos;
+  private FileUse filesAtBegin = FileUse.NONE;
+  private FileUse countedFiles = FileUse.NONE;
 
   StatementMeter(SqlSession session, Statements statements) {
     this.session = session;
@@ -42,69 +50,77 @@ final class StatementMeter {
   }
 
   /** A statement begins, or goes on. */
-  void begin() {
+  void begin(Statement statement, String sql) {
     Catalog catalog = session.access().catalog();
-    user =
-        catalog.extension(AvailableExtension.PG_STAT_STATEMENTS.sqlName()) == null
-            ? null
-            : catalog.role(session.access().identity().currentOid());
-    if (user != null) {
+    userOid = session.access().identity().currentOid();
+    boolean isWanted =
+        catalog.extension(AvailableExtension.PG_STAT_STATEMENTS.sqlName()) != null
+            && catalog.role(userOid) != null;
+    if (!isWanted) {
+      shape = null;
+    } else if (!sql.equals(suspendedSql)) {
+      shape = shape(statement, sql);
+    }
+    suspendedSql = null;
+    session.activityReport().identify(shape == null ? 0 : shape.id());
+    if (shape != null) {
       database = catalog.database().oid();
       begunNanos = session.node().clock().nanos();
+      filesAtBegin = session.access().fileUse();
     }
   }
 
   /** The client will ask for further rows. */
   void suspend(Portal portal, long rows) {
-    if (user != null) {
+    if (shape != null) {
       portal.addSpent(session.node().clock().nanos() - begunNanos, rows);
+      suspendedSql = portal.sql();
     }
   }
 
   /** A statement has ended well. */
   void end(Portal portal, String tag) {
-    Statement statement = portal.statement();
-    if (user == null
-        || statement instanceof UtilityStatement.Prepare
-        || statement instanceof UtilityStatement.Deallocate) {
-      return;
-    }
-    long nanos = session.node().clock().nanos() - begunNanos + portal.spentNanos();
-    session
-        .node()
-        .statistics()
-        .statements()
-        .add(
-            user.oid(),
-            database,
-            shape(statement, portal.sql()),
-            nanos / NANOS_PER_MILLI,
-            rows(tag) + portal.spentRows());
-  }
-
-  /** Executions like a portal's have ended well together. Each has written at most one row. */
-  void end(Portal model, int count, int rows) {
-    if (user == null) {
-      return;
-    }
-    double millis = (session.node().clock().nanos() - begunNanos) / NANOS_PER_MILLI / count;
-    QueryShape shape = query(model.sql());
-    for (int i = 0; i < count; i++) {
-      session
-          .node()
-          .statistics()
-          .statements()
-          .add(user.oid(), database, shape, millis, i < rows ? 1 : 0);
+    if (shape != null) {
+      long nanos = session.node().clock().nanos() - begunNanos + portal.spentNanos();
+      FileUse files = session.access().fileUse().since(filesAtBegin);
+      add(shape, nanos / NANOS_PER_MILLI, rows(tag) + portal.spentRows(), files);
     }
   }
 
-  private QueryShape shape(@Nullable Statement statement, String sql) {
-    if (statement instanceof UtilityStatement.Execute execute) {
-      return query(statements.get(execute.name()).sql());
+  /** Executions of the statement have ended well together. Each has written at most one row. */
+  void end(int count, int rows) {
+    if (shape != null) {
+      double millis = (session.node().clock().nanos() - begunNanos) / NANOS_PER_MILLI / count;
+      for (int i = 0; i < count; i++) {
+        add(shape, millis, i < rows ? 1 : 0, FileUse.NONE);
+      }
     }
-    return statement instanceof PreparableStatement
-        ? query(sql)
-        : QueryShape.ofCommand(LoggedText.of(bare(sql)));
+  }
+
+  private void add(QueryShape of, double millis, long rows, FileUse files) {
+    session.node().statistics().statements().add(userOid, database, of, millis, rows, files);
+  }
+
+  /** Tells the database's counters and the log of the temporary files that have gone meanwhile. */
+  void countFiles() {
+    FileUse all = session.access().fileUse();
+    FileUse more = all.since(countedFiles);
+    if (more.files() > 0) {
+      countedFiles = all;
+      session.counters().add(more);
+      session.log().used(more);
+    }
+  }
+
+  /** Null for a statement that is not counted. */
+  private @Nullable QueryShape shape(Statement statement, String sql) {
+    return switch (statement) {
+      case UtilityStatement.Prepare _, UtilityStatement.Deallocate _ -> null;
+      case UtilityStatement.Execute execute ->
+          statements.has(execute.name()) ? query(statements.get(execute.name()).sql()) : null;
+      case PreparableStatement _ -> query(sql);
+      default -> QueryShape.ofCommand(LoggedText.of(bare(sql)));
+    };
   }
 
   private QueryShape query(String sql) {

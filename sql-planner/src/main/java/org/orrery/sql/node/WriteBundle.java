@@ -127,7 +127,7 @@ final class WriteBundle implements Bundle {
       uncount.run();
       return 0;
     }
-    session.meter().end(model, end - first, returned.rowCount());
+    session.meter().end(end - first, returned.rowCount());
     return end - first;
   }
 

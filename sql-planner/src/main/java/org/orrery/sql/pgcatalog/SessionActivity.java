@@ -3,6 +3,8 @@ package org.orrery.sql.pgcatalog;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import org.orrery.pgwire.spi.Encryption;
+import org.orrery.sql.statistics.CommandProgress;
+import org.orrery.storage.api.Transaction;
 
 /**
  * What a session does, as {@code pg_stat_activity} shows it. Times are wall µs, 0 for none.
@@ -32,14 +34,55 @@ public record SessionActivity(
     long queryMicros,
     long changeMicros,
     State state,
-    String query) {
+    String query,
+    Work work) {
 
   /** Clients' sessions have lesser process ids than jobs. */
   public static final int JOB_ID_FIRST = (1 << 22) - 1_024;
 
   /** The activity of a session hidden from {@code pg_stat_activity}. */
   public static final SessionActivity NONE =
-      new SessionActivity(0, 0, 0, "", null, null, null, 0, 0, 0, 0, State.ACTIVE, "");
+      new SessionActivity(0, 0, 0, "", null, null, null, 0, 0, 0, 0, State.ACTIVE, "", Work.NONE);
+
+  /**
+   * What the session's statement and transaction are at.
+   *
+   * @param queryId of the last statement in {@code pg_stat_statements}; 0 for none
+   * @param awaited null while the statement works, or waits for a lock
+   * @param progress null unless a long command runs
+   */
+  public record Work(
+      long queryId,
+      Transaction.Numbers numbers,
+      @Nullable Wait awaited,
+      @Nullable CommandProgress progress) {
+
+    static final Work NONE = new Work(0, Transaction.Numbers.NONE, null, null);
+  }
+
+  /** What a session may wait for besides locks, with PostgreSQL's names. */
+  public enum Wait {
+    CLIENT_READ("Client", "ClientRead"),
+    CLIENT_WRITE("Client", "ClientWrite"),
+    SLEEP("Timeout", "PgSleep"),
+    COMMIT("IO", "WALSync");
+
+    private final String type;
+    private final String event;
+
+    Wait(String type, String event) {
+      this.type = type;
+      this.event = event;
+    }
+
+    public String type() {
+      return type;
+    }
+
+    public String event() {
+      return event;
+    }
+  }
 
   /** PostgreSQL's states of a client's session. */
   public enum State {

@@ -6,6 +6,7 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.parser.ast.Statement;
 import org.orrery.sql.pgcatalog.SessionInfo;
+import org.orrery.sql.statistics.SessionProgress;
 
 /**
  * Everything that commands and functions may do with their session. A class that needs only one
@@ -29,6 +30,9 @@ public interface SessionAccess extends TransactionAccess, PlanningAccess {
 
   /** The files of the server's machine, by absolute paths. */
   MachineFiles machineFiles();
+
+  /** Where long commands say how far they have come. */
+  SessionProgress progress();
 
   /** The session's temporary tables. */
   TemporaryTables temporaryTables();

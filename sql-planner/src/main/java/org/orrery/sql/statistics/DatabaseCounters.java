@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts of one database. Thread-safe. */
 public final class DatabaseCounters {
 
-  private final LongAdder sessions = new LongAdder();
+  private final SessionCounters sessions = new SessionCounters();
+  private final LongAdder temporaryFiles = new LongAdder();
+  private final LongAdder temporaryBytes = new LongAdder();
   private final LongAdder committed = new LongAdder();
   private final LongAdder rolledBack = new LongAdder();
   private final LongAdder deadlocks = new LongAdder();
@@ -36,6 +38,8 @@ public final class DatabaseCounters {
   public void reset(long nowMicros) {
     beginMicros = nowMicros;
     sessions.reset();
+    temporaryFiles.reset();
+    temporaryBytes.reset();
     committed.reset();
     rolledBack.reset();
     deadlocks.reset();
@@ -88,9 +92,18 @@ public final class DatabaseCounters {
     return beginMicros;
   }
 
-  /** Counts a session that has begun. */
-  public void sessionBegan() {
-    sessions.increment();
+  /** Counts temporary files that a session has written. */
+  public void add(FileUse use) {
+    temporaryFiles.add(use.files());
+    temporaryBytes.add(use.writtenBytes());
+  }
+
+  public long temporaryFiles() {
+    return temporaryFiles.sum();
+  }
+
+  public long temporaryBytes() {
+    return temporaryBytes.sum();
   }
 
   /** Counts a transaction that has ended. */
@@ -103,9 +116,8 @@ public final class DatabaseCounters {
     deadlocks.increment();
   }
 
-  /** Sessions that have begun. */
-  public long sessions() {
-    return sessions.sum();
+  public SessionCounters sessions() {
+    return sessions;
   }
 
   /** Committed transactions, including read-only transactions. */

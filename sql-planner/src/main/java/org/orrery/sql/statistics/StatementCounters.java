@@ -16,7 +16,8 @@ public final class StatementCounters {
       double most,
       double mean,
       double deviation,
-      long rows) {}
+      long rows,
+      FileUse files) {}
 
   private final String text;
   private long calls;
@@ -26,6 +27,7 @@ public final class StatementCounters {
   private double mean;
   private double squares;
   private long rows;
+  private FileUse files = FileUse.NONE;
 
   StatementCounters(String text) {
     this.text = text;
@@ -36,7 +38,7 @@ public final class StatementCounters {
     return text;
   }
 
-  synchronized void add(double millis, long rowCount) {
+  synchronized void add(double millis, long rowCount, FileUse use) {
     calls++;
     total += millis;
     least = calls == 1 ? millis : Math.min(least, millis);
@@ -45,10 +47,11 @@ public final class StatementCounters {
     mean += difference / calls;
     squares += difference * (millis - mean);
     rows += rowCount;
+    files = files.plus(use);
   }
 
   /** The counts now. */
   public synchronized Counts counts() {
-    return new Counts(calls, total, least, most, mean, Math.sqrt(squares / calls), rows);
+    return new Counts(calls, total, least, most, mean, Math.sqrt(squares / calls), rows, files);
   }
 }

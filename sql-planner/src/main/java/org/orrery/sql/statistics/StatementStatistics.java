@@ -38,14 +38,15 @@ public final class StatementStatistics {
   }
 
   /** Counts a statement that has ended well. */
-  public void add(int userOid, int databaseOid, QueryShape shape, double millis, long rows) {
+  public void add(
+      int userOid, int databaseOid, QueryShape shape, double millis, long rows, FileUse files) {
     var key = new Key(userOid, databaseOid, shape.id());
     StatementCounters counters = byKey.get(key);
     if (counters == null) {
       makeRoom(shape.text().length());
       counters = byKey.computeIfAbsent(key, _ -> new StatementCounters(shape.text()));
     }
-    counters.add(millis, rows);
+    counters.add(millis, rows, files);
   }
 
   private synchronized void makeRoom(int length) {

@@ -58,6 +58,11 @@ public final class TransactionCounters {
             (oid, rows) -> rows.returnTo(before.getOrDefault(oid, new RowCounters(null))));
   }
 
+  /** Whether statements have written any rows. */
+  public boolean hasWritten() {
+    return tables.keySet().stream().anyMatch(this::hasWritten);
+  }
+
   /** Whether statements have written rows of a table, by its OID. */
   public boolean hasWritten(int tableOid) {
     RowCounters rows = tables.get(tableOid);

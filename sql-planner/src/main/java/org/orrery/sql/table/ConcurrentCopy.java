@@ -68,8 +68,7 @@ final class ConcurrentCopy {
   /** Copies what a plan reads of the former storage. Only readers go on afterwards. */
   void run(PhysicalPlan rows) {
     long rowCount =
-        TableRows.insert(
-            session.execution(List.of(), writes.first()), target, completed.apply(rows));
+        TableRows.insert(TableRows.watched(session, writes.first()), target, completed.apply(rows));
     if (rowCount > UNSEALED_ROWS_MAX) {
       session.transaction().flush();
       session.tables().checkpoint(session.locks()::checkCancelled);

@@ -21,6 +21,8 @@ import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.IndexText;
 import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CommandProgress.Command;
+import org.orrery.sql.statistics.CommandProgress.Phase;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.api.schema.UniqueKey;
@@ -79,7 +81,9 @@ public final class TableRewrite {
                         + (key.isDescending() ? " DESC" : "")
                         + (key.nullsFirst() ? " NULLS FIRST" : " NULLS LAST"))
             .collect(Collectors.joining(", ", " ORDER BY ", ""));
-    copy(table, new CatalogChange(session.catalog()), order);
+    try (var _ = session.progress().begin(Command.CLUSTER, table.oid(), index.oid())) {
+      copy(table, new CatalogChange(session.catalog()), order);
+    }
   }
 
   /**
@@ -183,6 +187,7 @@ public final class TableRewrite {
     long storage = session.tables().catalog().allocateOids(1);
     TableEntry moved = after.withStorage(storage).nextVersion();
     session.apply(change.put(moved).createStorage(storage).dropStorage(before.storageId()));
+    session.progress().enter(Phase.WORKING, TableRows.estimate(session, before));
     return moved;
   }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,6 +39,7 @@ import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
+import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** Looks into tables for commands. */
@@ -58,6 +60,12 @@ public final class TableRows {
       }
     }
     return false;
+  }
+
+  /** About how many rows a table has, whenever it is asked. Any thread. */
+  public static LongSupplier estimate(SessionAccess session, TableEntry table) {
+    TableAccess tables = session.tables();
+    return () -> Math.round(tables.rowsEstimate(table.storageId()));
   }
 
   /** Deletes all rows that the session's transaction sees. */
@@ -141,12 +149,17 @@ public final class TableRows {
       TableTarget target,
       PhysicalPlan rows,
       boolean keepsRows) {
-    Consumer<Snapshot> copy = seen -> insert(session.execution(List.of(), seen), target, rows);
+    Consumer<Snapshot> copy = seen -> insert(watched(session, seen), target, rows);
     if (keepsRows) {
       session.transaction().copyRows(before.storageId(), target.schema(), copy);
     } else {
       copy.accept(session.transaction().newest());
     }
+  }
+
+  /** An execution whose inserted rows are the progress of the session's command. */
+  static ExecutionContext watched(SessionAccess session, Snapshot snapshot) {
+    return session.execution(List.of(), snapshot).watchingInserts(session.progress()::advance);
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.CatalogStore;
 import org.orrery.storage.api.ChunkInfo;
@@ -86,10 +87,10 @@ public abstract class TablesDouble implements TableAccess {
   }
 
   @Override
-  public void buildIndexes(TableSchema schema, Runnable checkCancelled) {}
+  public void buildIndexes(TableSchema schema, Runnable checkCancelled, LongConsumer rowsDone) {}
 
   @Override
-  public void renewIndexes(TableSchema schema, Runnable checkCancelled) {}
+  public void renewIndexes(TableSchema schema, Runnable checkCancelled, LongConsumer rowsDone) {}
 
   @Override
   public @Nullable TimeSpan timeSpan(Split split) {

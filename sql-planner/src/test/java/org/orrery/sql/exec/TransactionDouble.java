@@ -40,8 +40,8 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
-  public boolean hasNumber() {
-    return true;
+  public Numbers numbers() {
+    return new Numbers(id(), number(), 0);
   }
 
   @Override
@@ -50,7 +50,7 @@ public abstract class TransactionDouble implements Transaction {
   }
 
   @Override
-  public TransactionSnapshot numbers(Snapshot snapshot) {
+  public TransactionSnapshot seenBy(Snapshot snapshot) {
     throw unexpected();
   }
 

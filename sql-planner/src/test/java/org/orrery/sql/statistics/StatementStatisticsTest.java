@@ -12,8 +12,8 @@ class StatementStatisticsTest {
     var statistics = new StatementStatistics(0);
     String text = "x".repeat(QueryShape.CHARACTERS_MAX);
     for (int id = 1; id <= 1000; id++) {
-      statistics.add(1, 1, new QueryShape(0, text), 1, 0);
-      statistics.add(1, 1, new QueryShape(id, text), 1, 0);
+      statistics.add(1, 1, new QueryShape(0, text), 1, 0, FileUse.NONE);
+      statistics.add(1, 1, new QueryShape(id, text), 1, 0, FileUse.NONE);
     }
 
     int most = StatementStatistics.CHARACTERS_MAX / text.length();

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.storage.api.lock.LockSpace;
@@ -109,16 +110,15 @@ public interface TableAccess extends ChunkLookup {
    * Other rows are indexed when they are sealed, or in the background.
    *
    * @param checkCancelled throws to stop the work; called often, on any thread
+   * @param rowsDone takes the rows of each segment that is done, on any thread
    */
-  void buildIndexes(TableSchema schema, Runnable checkCancelled);
+  void buildIndexes(TableSchema schema, Runnable checkCancelled, LongConsumer rowsDone);
 
   /**
    * Writes the existing files of a schema's indexes anew. A file is replaced only by a whole one,
-   * so a failure leaves none missing.
-   *
-   * @param checkCancelled as for {@link #buildIndexes}
+   * so a failure leaves none missing. The arguments are those of {@link #buildIndexes}.
    */
-  void renewIndexes(TableSchema schema, Runnable checkCancelled);
+  void renewIndexes(TableSchema schema, Runnable checkCancelled, LongConsumer rowsDone);
 
   /**
    * Opens splits to be read together in the order of an index. All rows that the cursor gives are

@@ -53,11 +53,23 @@ public interface Transaction extends AutoCloseable {
    */
   long number();
 
-  /** Whether anybody has asked for its number. */
-  boolean hasNumber();
+  /**
+   * What an open transaction is known by; each is 0 until the transaction has it.
+   *
+   * @param id as {@link #id}
+   * @param own as {@link #number}
+   * @param oldestUnseen its snapshots see all transactions of lesser numbers
+   */
+  record Numbers(long id, long own, long oldestUnseen) {
+
+    public static final Numbers NONE = new Numbers(0, 0, 0);
+  }
+
+  /** Its numbers so far; asking gives it none. Any thread. */
+  Numbers numbers();
 
   /** The transactions that a snapshot of this one sees. */
-  TransactionSnapshot numbers(Snapshot snapshot);
+  TransactionSnapshot seenBy(Snapshot snapshot);
 
   /** Whether the ended transaction of a number has committed; null when that is not known. */
   @Nullable Boolean hasCommitted(long number);

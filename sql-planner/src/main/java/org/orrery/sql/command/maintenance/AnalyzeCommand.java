@@ -28,6 +28,8 @@ import org.orrery.sql.pgcatalog.text.SqlNames;
 import org.orrery.sql.session.InternalStatements;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CommandProgress.Command;
+import org.orrery.sql.statistics.CommandProgress.Phase;
 import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.RowCounters;
 import org.orrery.sql.table.RowChecks;
@@ -50,6 +52,14 @@ final class AnalyzeCommand {
 
   /** Looks at a table, and for ANALYZE at the wanted columns. */
   void run(TableEntry table, boolean isVacuum, boolean isAnalyze, List<ColumnEntry> named) {
+    Command command = isAnalyze ? Command.ANALYZE : Command.VACUUM;
+    try (var _ = session.progress().begin(command, table.oid())) {
+      look(table, isVacuum, isAnalyze, named);
+    }
+  }
+
+  private void look(
+      TableEntry table, boolean isVacuum, boolean isAnalyze, List<ColumnEntry> named) {
     RelationStorageEntry storage = RelationStorageEntry.of(session.catalog(), table.oid());
     List<ColumnEntry> wanted =
         named.stream()
@@ -132,12 +142,13 @@ final class AnalyzeCommand {
     var columns = new ArrayList<>(former);
     columns.removeIf(each -> wanted.stream().anyMatch(column -> column.number() == each.number()));
     if (rows > 0) {
-
+      session.progress().enter(Phase.WORKING, () -> rows * wanted.size());
       for (ColumnEntry column : wanted) {
         TableAnalysis.Column found = column(source + sample(rows), column, rows);
         if (found != null) {
           columns.add(found);
         }
+        session.progress().advance(rows);
       }
     }
     return columns;
@@ -155,6 +166,7 @@ final class AnalyzeCommand {
    */
   private List<TableAnalysis.Joint> joints(
       TableEntry table, StorageSettingsEntry settings, List<ColumnEntry> wanted) {
+    session.progress().enter(Phase.CHECKING);
     var joints = new ArrayList<TableAnalysis.Joint>();
     List<Integer> numbers = Each.mapped(wanted, ColumnEntry::number);
     for (ExtendedStatistics object : settings.statistics()) {

@@ -24,10 +24,14 @@ import org.orrery.sql.session.CommittedSchemas;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CommandProgress.Command;
+import org.orrery.sql.statistics.CommandProgress.Phase;
 import org.orrery.sql.table.TableRound;
+import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.chunk.ChunkEdits;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.MergeScope;
+import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.schema.TableSchema;
 
@@ -135,14 +139,8 @@ public final class VacuumCommand {
 
   private void look(Target target, VacuumOptions options) {
     // The relation may have changed or gone while its lock was waited for.
-    if (options.isFull()
-        && session.catalog().relation(target.relation().oid()) instanceof TableEntry table) {
-      var reindex = new ReindexCommand(session);
-      boolean _ = reindex.recomputeKeys(table, session.catalog().indexes(table.oid()));
-      reindex.repairInvalid(table.oid());
-    }
     if (options.isFull()) {
-      removeDeleted(session.catalog().relation(target.relation().oid()));
+      rewrite(target.relation().oid());
     }
     switch (session.catalog().relation(target.relation().oid())) {
       case TableEntry table ->
@@ -160,6 +158,17 @@ public final class VacuumCommand {
     }
   }
 
+  private void rewrite(int oid) {
+    try (var _ = session.progress().begin(Command.VACUUM_FULL, oid)) {
+      if (session.catalog().relation(oid) instanceof TableEntry table) {
+        var reindex = new ReindexCommand(session);
+        boolean _ = reindex.recomputeKeys(table, session.catalog().indexes(oid));
+        reindex.repairInvalid(oid);
+      }
+      removeDeleted(session.catalog().relation(oid));
+    }
+  }
+
   /** Gives the room of a relation's deleted rows back, which the background does only for many. */
   private void removeDeleted(@Nullable Relation relation) {
     if (relation instanceof ChunkRelation chunk) {
@@ -174,8 +183,10 @@ public final class VacuumCommand {
       return;
     }
     TableSchema schema = session.catalog().storageSchema(table);
+    session.progress().enter(Phase.WORKING, TableRows.estimate(session, table));
     for (ChunkInfo chunk : chunks) {
-      if (session.tables().size(chunk.chunkId()).deletedCount() > 0) {
+      TableAccess.ChunkSize size = session.tables().size(chunk.chunkId());
+      if (size.deletedCount() > 0) {
         boolean _ =
             session
                 .tables()
@@ -185,6 +196,7 @@ public final class VacuumCommand {
                     MergeScope.WITH_DELETED,
                     session.planning().evaluation()::checkCancelled);
       }
+      session.progress().advance(size.rowCount());
     }
   }
 

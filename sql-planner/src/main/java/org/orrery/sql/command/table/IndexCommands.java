@@ -37,6 +37,8 @@ import org.orrery.sql.pgcatalog.text.IndexColumns;
 import org.orrery.sql.reference.PendingWork;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CommandProgress.Command;
+import org.orrery.sql.statistics.CommandProgress.Phase;
 import org.orrery.sql.table.NewColumns;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.RowChecks;
@@ -137,6 +139,15 @@ public final class IndexCommands {
     Relation indexed = Names.relation(session, create.table());
     session.permissions().requireOwner(indexed);
     requireRows(indexed);
+    Command command =
+        create.concurrently() ? Command.CREATE_INDEX_CONCURRENTLY : Command.CREATE_INDEX;
+    try (var _ = session.progress().begin(command, indexed.oid())) {
+      create(create, indexed);
+    }
+    return "CREATE INDEX";
+  }
+
+  private void create(CreateIndex create, Relation indexed) {
     LockMode mode = lockFor(create, indexed);
     if (create.concurrently()) {
       session.awaitHolders(indexed, mode);
@@ -155,7 +166,7 @@ public final class IndexCommands {
     String given = create.name();
     if (given != null
         && Names.isIndexThere(session, table.schemaOid(), given, create.ifNotExists())) {
-      return "CREATE INDEX";
+      return;
     }
     var placement = new Placement(session);
     TablespaceEntry tablespace = placement.chosen(table.schemaOid(), create.tablespace());
@@ -195,7 +206,6 @@ public final class IndexCommands {
     } else {
       inherited.passOn(table, former);
     }
-    return "CREATE INDEX";
   }
 
   /** An index on a partitioned table alone changes nothing that a query reads. */
@@ -292,7 +302,9 @@ public final class IndexCommands {
   }
 
   private void build(TableEntry table, IndexEntry written, Locking locking) {
-    session.maintain(table, () -> buildAsOwner(table, written, locking));
+    try (var _ = session.progress().begin(Command.CREATE_INDEX, table.oid())) {
+      session.maintain(table, () -> buildAsOwner(table, written, locking));
+    }
     if (session.catalog().chunkOf(table.oid()) == null) {
       new TableCounts(session).record(table.oid());
     }
@@ -356,6 +368,7 @@ public final class IndexCommands {
   private TableEntry buildFiles(TableEntry table, IndexEntry index) {
     TableEntry changed = table.nextVersion();
     session.apply(new CatalogChange(session.catalog()).put(index).put(changed));
+    session.progress().enter(Phase.WORKING, TableRows.estimate(session, table));
     session
         .transaction()
         .onRollback(
@@ -364,7 +377,11 @@ public final class IndexCommands {
                     .forEach(each -> session.tables().dropIndex(table.storageId(), each)));
     session
         .tables()
-        .buildIndexes(session.catalog().storageSchema(changed), session.locks()::checkCancelled);
+        .buildIndexes(
+            session.catalog().storageSchema(changed),
+            session.locks()::checkCancelled,
+            session.progress()::advance);
+    session.progress().enter(Phase.CHECKING);
     return changed;
   }
 

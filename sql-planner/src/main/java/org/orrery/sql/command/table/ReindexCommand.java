@@ -38,11 +38,14 @@ import org.orrery.sql.role.SecuredObject;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Names;
 import org.orrery.sql.session.SessionAccess;
+import org.orrery.sql.statistics.CommandProgress.Command;
+import org.orrery.sql.statistics.CommandProgress.Phase;
 import org.orrery.sql.table.Placement;
 import org.orrery.sql.table.PrintedTypes;
 import org.orrery.sql.table.RowChecks;
 import org.orrery.sql.table.TableRewrite;
 import org.orrery.sql.table.TableRound;
+import org.orrery.sql.table.TableRows;
 import org.orrery.sql.timeseries.hypertable.TimescaleOptions;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.schema.TableSchema;
@@ -344,7 +347,14 @@ public final class ReindexCommand {
 
   /** Rebuilds one index of a table or, for 0, all, unless the table has gone meanwhile. */
   private void rebuild(int tableOid, int indexOid) {
-    repairInvalid(tableOid, indexOid);
+    Command command = isConcurrent ? Command.REINDEX_CONCURRENTLY : Command.REINDEX;
+    try (var _ = session.progress().begin(command, tableOid, indexOid)) {
+      repairInvalid(tableOid, indexOid);
+      rebuildValid(tableOid, indexOid);
+    }
+  }
+
+  private void rebuildValid(int tableOid, int indexOid) {
     if (!(session.catalog().relation(tableOid) instanceof TableEntry table)) {
       return;
     }
@@ -380,7 +390,9 @@ public final class ReindexCommand {
     TableSchema schema = session.catalog().storageSchema(table);
     List<List<Integer>> lookups =
         indexes.stream().flatMap(each -> IndexLookups.of(table, each).stream()).distinct().toList();
-    session.tables().renewIndexes(schema.indexedBy(lookups), session.locks()::checkCancelled);
-    session.tables().buildIndexes(schema, session.locks()::checkCancelled);
+    session.progress().enter(Phase.WORKING, TableRows.estimate(session, table));
+    Runnable check = session.locks()::checkCancelled;
+    session.tables().renewIndexes(schema.indexedBy(lookups), check, session.progress()::advance);
+    session.tables().buildIndexes(schema, check, _ -> {});
   }
 }

@@ -66,7 +66,11 @@ final class ModifyOperator implements Operator {
           isStepwise()
               ? SingleRowsOperator.of(plan.input(), factory)
               : factory.create(plan.input()),
-          write::write);
+          rows -> {
+            int count = rows.size();
+            write.write(rows);
+            context.inserted(count);
+          });
     } else {
       try (QueryMemory.Share memory = context.memory().share("A write");
           var rows = new KeptRows(context.memory(), memory, plan.input().types())) {

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -37,6 +38,7 @@ public final class SpillFile implements AutoCloseable {
   private final FileStore files;
   private final Path path;
   private final List<SqlType> types;
+  private final AtomicLong readBytes = new AtomicLong();
   private ByteBuffer buffer = ByteBuffer.allocate(0);
   private @Nullable StoredFile file;
   private @Nullable Reader random;
@@ -193,7 +195,7 @@ public final class SpillFile implements AutoCloseable {
       return;
     }
     file = null;
-    owner.shrink(length);
+    owner.removed(length, readBytes.get());
     try {
       open.close();
       files.delete(path);
@@ -257,6 +259,7 @@ public final class SpillFile implements AutoCloseable {
           throw damaged();
         }
         at += read;
+        readBytes.addAndGet(read);
       }
       return bytes.flip();
     }

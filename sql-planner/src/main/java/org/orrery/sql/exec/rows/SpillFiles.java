@@ -3,13 +3,16 @@ package org.orrery.sql.exec.rows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.seam.DiskErrors;
 import org.orrery.base.seam.FileStore;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.statistics.FileUse;
 
 /** A node's directory of temporary files. Thread-safe. */
 public final class SpillFiles {
@@ -25,6 +28,8 @@ public final class SpillFiles {
   private final long freeBytesMin;
   private final AtomicLong nextNumber;
   private final AtomicLong bytes = new AtomicLong();
+
+  private final AtomicReference<FileUse> use = new AtomicReference<>(FileUse.NONE);
 
   /** The files that these files also count against; null for the node's total. */
   private final @Nullable SpillFiles parent;
@@ -89,6 +94,16 @@ public final class SpillFiles {
   /** Files there have been. */
   public long created() {
     return nextNumber.get();
+  }
+
+  /** What the files that are gone have been used for. Those of a {@link #part} count only there. */
+  public FileUse use() {
+    return Objects.requireNonNull(use.get());
+  }
+
+  void removed(long writtenBytes, long readBytes) {
+    shrink(writtenBytes);
+    var _ = use.accumulateAndGet(new FileUse(1, writtenBytes, readBytes), FileUse::plus);
   }
 
   void grow(long more) {

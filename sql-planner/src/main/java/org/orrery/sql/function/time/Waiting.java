@@ -53,6 +53,7 @@ public final class Waiting {
   public static void sleep(EvaluationContext context, long nanos) {
     Clock clock = context.clock();
     long deadline = clock.nanos() + Math.max(0, nanos);
+    context.setSleeping(true);
     try {
       for (long left = nanos; left > 0; left = deadline - clock.nanos()) {
         clock.sleepUntil(clock.nanos() + Math.min(left, LOOK_NANOS));
@@ -63,6 +64,8 @@ public final class Waiting {
       throw OrreryException.of(
               SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command")
           .causedBy(e);
+    } finally {
+      context.setSleeping(false);
     }
   }
 }

@@ -103,7 +103,8 @@ public final class SessionTransaction {
   private final RerunPoint beginning;
 
   private State state = State.NONE;
-  private @Nullable Transaction transaction;
+  private volatile @Nullable Transaction transaction;
+  private volatile boolean isCommitting;
 
   private boolean isImplicitBlock;
   private long statementCount;
@@ -229,6 +230,25 @@ public final class SessionTransaction {
     return transaction;
   }
 
+  /** What others know the transaction by. Any thread. */
+  public Transaction.Numbers numbers() {
+    Transaction open = transaction;
+    return open == null ? Transaction.Numbers.NONE : open.numbers();
+  }
+
+  /** Whether it waits until its writes are durable. Any thread. */
+  public boolean isCommitting() {
+    return isCommitting && numbers().id() != 0;
+  }
+
+  /** Gives a block that has written a number, as writing to a hypertable alone does not. */
+  public void numberWriter() {
+    Transaction open = state == State.BLOCK ? transaction : null;
+    if (open != null && open.numbers().own() == 0 && ownCounters.hasWritten()) {
+      long _ = open.number();
+    }
+  }
+
   public Snapshot snapshot() {
     return storage().snapshot();
   }
@@ -316,6 +336,7 @@ public final class SessionTransaction {
             if (transaction != null) {
               boolean isSynced = !settings.text("synchronous_commit").equals("off");
               hasCommittedUnsynced |= !isSynced;
+              isCommitting = true;
               transaction.commit(isSynced);
             }
           });
@@ -413,6 +434,7 @@ public final class SessionTransaction {
       }
       savepoints.clear();
       transaction = null;
+      isCommitting = false;
       locks.releaseTransaction();
       if (isCommitted && catalog.isChanged()) {
         forgetRemoved(catalog.changes());

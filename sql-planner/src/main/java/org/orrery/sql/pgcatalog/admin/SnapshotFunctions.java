@@ -55,7 +55,7 @@ public final class SnapshotFunctions {
     TransactionAccess session = SessionAccess.of(context);
     Transaction transaction = session.transaction();
     boolean hasWritten = session.snapshot().transactionId() != 0;
-    return hasWritten || transaction.hasNumber() ? transaction.number() : null;
+    return hasWritten || transaction.numbers().own() != 0 ? transaction.number() : null;
   }
 
   /**
@@ -73,7 +73,7 @@ public final class SnapshotFunctions {
   /** What the statement sees. */
   private static TransactionSnapshot current(EvaluationContext context) {
     var execution = context.session(ExecutionContext.class);
-    return execution.transaction().numbers(execution.snapshot());
+    return execution.transaction().seenBy(execution.snapshot());
   }
 
   private static TransactionSnapshot snapshot(Vector values, int row) {
@@ -90,7 +90,7 @@ public final class SnapshotFunctions {
   /** What has become of a transaction; null when that is not known any more. */
   private static @Nullable String status(EvaluationContext context, long number) {
     Transaction transaction = context.session(ExecutionContext.class).transaction();
-    TransactionSnapshot now = transaction.numbers(transaction.newest());
+    TransactionSnapshot now = transaction.seenBy(transaction.newest());
     if (number >= now.max()) {
       throw OrreryException.of(
           SqlState.INVALID_PARAMETER_VALUE, "transaction ID %d is in the future", number);

@@ -11,6 +11,7 @@ import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.pgcatalog.Fillers;
 import org.orrery.sql.pgcatalog.RowWriter;
 import org.orrery.sql.pgcatalog.SessionActivity;
+import org.orrery.sql.pgcatalog.SessionActivity.Wait;
 import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.storage.api.TableAccess;
@@ -63,7 +64,9 @@ final class ActivityRows {
           .set("pid", session.processId())
           .set("usesysid", session.userOid())
           .set("usename", user == null ? null : user.name())
-          .set("application_name", session.applicationName());
+          .set("application_name", session.applicationName())
+          .set("backend_xid", xid(session.work().numbers().own()))
+          .set("backend_xmin", xid(session.work().numbers().oldestUnseen()));
       if (asking.maySee(session.userOid())) {
         details(session, waits.get(session.processId()), rows);
       } else {
@@ -74,6 +77,7 @@ final class ActivityRows {
 
   private static void details(SessionActivity session, @Nullable LockInfo wait, RowWriter row) {
     boolean isActive = session.state() == SessionActivity.State.ACTIVE;
+    boolean isJob = session.processId() >= SessionActivity.JOB_ID_FIRST;
     row.set("client_addr", session.clientAddress())
         .set("client_port", session.clientPort())
         .set("backend_start", session.startMicros())
@@ -82,16 +86,22 @@ final class ActivityRows {
         .set("state_change", orNull(session.changeMicros()))
         .set("state", session.state().shown())
         .set("query", session.query())
-        .set("backend_type", "client backend");
-    if (!isActive) {
-      row.set("wait_event_type", "Client").set("wait_event", "ClientRead");
-    } else if (wait != null) {
+        .set("query_id", orNull(session.work().queryId()))
+        .set("backend_type", isJob ? session.applicationName() : "client backend");
+    Wait awaited = isActive ? session.work().awaited() : Wait.CLIENT_READ;
+    if (isActive && wait != null) {
       row.set("wait_event_type", "Lock").set("wait_event", event(wait.tag()));
+    } else if (awaited != null) {
+      row.set("wait_event_type", awaited.type()).set("wait_event", awaited.event());
     }
   }
 
-  private static @Nullable Long orNull(long micros) {
-    return micros == 0 ? null : micros;
+  private static @Nullable String xid(long number) {
+    return number == 0 ? null : LockRows.shown(number);
+  }
+
+  private static @Nullable Long orNull(long value) {
+    return value == 0 ? null : value;
   }
 
   private static String event(LockTag tag) {

@@ -32,6 +32,7 @@ public final class AllFillers {
     DependencyRows.addTo(to);
     LockRows.addTo(to);
     ActivityRows.addTo(to);
+    ProgressRows.addTo(to);
     ClusterRows.addTo(to);
     StatementRows.addTo(to);
     PreparedRows.addTo(to);

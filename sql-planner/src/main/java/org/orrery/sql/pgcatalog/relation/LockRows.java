@@ -1,5 +1,8 @@
 package org.orrery.sql.pgcatalog.relation;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
@@ -12,6 +15,7 @@ import org.orrery.sql.pgcatalog.SessionDirectory;
 import org.orrery.sql.pgcatalog.SessionInfo;
 import org.orrery.sql.session.SessionAccess;
 import org.orrery.storage.api.TableAccess;
+import org.orrery.storage.api.Transaction;
 import org.orrery.storage.api.lock.LockInfo;
 import org.orrery.storage.api.lock.LockMode;
 import org.orrery.storage.api.lock.LockTag;
@@ -35,6 +39,8 @@ final class LockRows {
     Catalog catalog = SessionInfo.of(context).catalog();
     SessionAccess session = SessionAccess.of(context);
     var ownTransaction = new LockTag.Transaction(session.snapshot().transactionId());
+    List<SessionActivity> sessions = context.session(SessionDirectory.class).activities();
+    Map<LockTag, LockTag> numbered = numbered(sessions);
     for (LockInfo lock : context.session(TableAccess.class).locks().list()) {
       if (lock.isGranted() && lock.tag() instanceof LockTag.Definition) {
         // It stands for an uncommitted row of the catalog, which is no lock in PostgreSQL.
@@ -44,20 +50,35 @@ final class LockRows {
       if (!isOnOwn || lock.processId() != session.processId()) {
         add(lock.processId(), lock.mode(), lock.isGranted(), rows);
         rows.set("waitstart", lock.isGranted() ? null : lock.waitStartMicros());
-        tag(catalog, isOnOwn ? numbered(session) : lock.tag(), rows);
+        tag(
+            catalog,
+            isOnOwn ? numbered(session) : numbered.getOrDefault(lock.tag(), lock.tag()),
+            rows);
       }
     }
-    if (ownTransaction.id() != 0 || session.transaction().hasNumber()) {
+    if (ownTransaction.id() != 0 || session.transaction().numbers().own() != 0) {
       add(session.processId(), LockMode.EXCLUSIVE, true, rows);
       tag(catalog, numbered(session), rows);
     }
     own(context, catalog, rows);
-    for (SessionActivity each : context.session(SessionDirectory.class).activities()) {
+    for (SessionActivity each : sessions) {
       if (each.transactionMicros() != 0) {
         add(each.processId(), LockMode.EXCLUSIVE, true, rows);
         rows.set("locktype", "virtualxid").set("virtualxid", transaction(each.processId()));
       }
     }
+  }
+
+  /** The locks of transactions that have a number, under that number. */
+  private static Map<LockTag, LockTag> numbered(List<SessionActivity> sessions) {
+    var tags = new HashMap<LockTag, LockTag>();
+    for (SessionActivity each : sessions) {
+      Transaction.Numbers numbers = each.work().numbers();
+      if (numbers.own() != 0) {
+        tags.put(new LockTag.Transaction(numbers.id()), new LockTag.Transaction(numbers.own()));
+      }
+    }
+    return tags;
   }
 
   /** The reader's transaction under the number that {@code pg_current_xact_id} gives it. */

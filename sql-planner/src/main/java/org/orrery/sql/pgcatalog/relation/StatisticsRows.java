@@ -34,6 +34,8 @@ import org.orrery.sql.statistics.DatabaseCounters;
 import org.orrery.sql.statistics.ReadCounters;
 import org.orrery.sql.statistics.RowCounters;
 import org.orrery.sql.statistics.ServerStatistics;
+import org.orrery.sql.statistics.SessionCounters;
+import org.orrery.sql.statistics.SessionCounters.Count;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.DamagedSegment;
@@ -110,15 +112,29 @@ final class StatisticsRows {
           .set("blks_hit", 0L)
           .set("blk_read_time", 0.0)
           .set("blk_write_time", 0.0)
-          .set("sessions", counters.sessions())
+          .set("temp_files", counters.temporaryFiles())
+          .set("temp_bytes", counters.temporaryBytes())
           .set("stats_reset", counters.beginMicros())
           // All databases share their files.
           .set("checksum_failures", (long) damaged.size());
+      sessions(counters.sessions(), rows);
       damaged.stream()
           .mapToLong(DamagedSegment::foundMicros)
           .max()
           .ifPresent(last -> rows.set("checksum_last_failure", last));
     }
+  }
+
+  private static void sessions(SessionCounters counters, RowWriter row) {
+    long active = counters.get(Count.ACTIVE_TIME);
+    long idle = counters.get(Count.IDLE_IN_TRANSACTION_TIME);
+    row.set("session_time", (active + idle + counters.get(Count.OTHER_TIME)) / 1e3)
+        .set("active_time", active / 1e3)
+        .set("idle_in_transaction_time", idle / 1e3)
+        .set("sessions", counters.get(Count.BEGUN))
+        .set("sessions_abandoned", counters.get(Count.ABANDONED))
+        .set("sessions_fatal", counters.get(Count.FATAL))
+        .set("sessions_killed", counters.get(Count.KILLED));
   }
 
   private static void routines(

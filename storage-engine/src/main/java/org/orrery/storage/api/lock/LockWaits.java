@@ -1,5 +1,7 @@
 package org.orrery.storage.api.lock;
 
+import java.util.List;
+
 /** How a session waits for locks. Any thread. */
 public interface LockWaits {
 
@@ -29,6 +31,18 @@ public interface LockWaits {
         @Override
         public void checkCancelled() {}
       };
+
+  /**
+   * A wait that has outlasted the deadlock timeout.
+   *
+   * @param lock the mode and what it is wanted on, in words
+   * @param blockers the process ids of the holders and earlier waiters; 0 for a prepared
+   *     transaction
+   */
+  record LongWait(String lock, long nanos, List<Integer> blockers, boolean isOver) {}
+
+  /** Is told of a wait once it is long, and again when it has got its lock. */
+  default void waited(LongWait wait) {}
 
   /** The session's process id, for {@code pg_locks}. */
   int processId();

@@ -1,15 +1,17 @@
 package org.orrery.storage.chunk.container;
 
+import java.util.function.LongConsumer;
 import org.orrery.base.actor.Crew;
 
 /**
  * How the index files of a segment are written.
  *
  * @param check runs before each segment and each block, on any thread; throws to stop the work
+ * @param rowsDone takes the rows of each segment that is done, on any thread
  * @param crew the threads that may share one file
  */
-public record IndexWork(Runnable check, Crew crew) {
+public record IndexWork(Runnable check, LongConsumer rowsDone, Crew crew) {
 
   /** On one thread, and to the end. */
-  public static final IndexWork PLAIN = new IndexWork(() -> {}, Crew.NONE);
+  public static final IndexWork PLAIN = new IndexWork(() -> {}, _ -> {}, Crew.NONE);
 }

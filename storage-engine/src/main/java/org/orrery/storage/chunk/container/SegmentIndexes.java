@@ -310,6 +310,7 @@ public final class SegmentIndexes {
                   work.check().run();
                   if (!segment.rows().isDamaged()) {
                     job.accept(segment.rows());
+                    work.rowsDone().accept(segment.rows().rowCount());
                   }
                 });
   }
