@@ -37,7 +37,8 @@ public final class ByteArrays {
     return copy(array, 0, (int) (used + more));
   }
 
-  private static void requireLength(int used, long more) {
+  /** Refuses with {@code 54000} bytes that no array can hold. */
+  public static void requireLength(int used, long more) {
     if (used + more > BYTES_MAX) {
       throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "out of memory")
           .withDetail(

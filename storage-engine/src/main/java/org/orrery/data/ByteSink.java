@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
+import org.orrery.base.limit.HeapGuard;
 
 /** A growing array of bytes; multi-byte numbers are big-endian, as on PostgreSQL's wire. */
 public final class ByteSink {
@@ -216,6 +217,9 @@ public final class ByteSink {
   /** The written bytes as UTF-8 text. */
   @Override
   public String toString() {
+    if (length >= HeapGuard.REQUEST_BYTES_MIN) {
+      HeapGuard.require(2L * length);
+    }
     return new String(bytes, 0, length, StandardCharsets.UTF_8);
   }
 }

@@ -16,6 +16,9 @@ import org.orrery.base.limit.HeapGuard;
  */
 public final class BytesVector extends Vector {
 
+  /** The string, a builder that grows to twice its length, and what that gives. */
+  private static final long STRING_COPIES = 6;
+
   /** Codes of rows that all have a dictionary's first value. */
   private static final int[] FIRST_CODES = new int[Batch.ROWS_MAX];
 
@@ -242,8 +245,10 @@ public final class BytesVector extends Vector {
     if (length < HeapGuard.REQUEST_BYTES_MIN) {
       return new String(data, offsets[row], length, StandardCharsets.UTF_8);
     }
+    // Callers build further strings of it, which nothing else asks for.
     return HeapGuard.allocate(
-        2L * length, () -> new String(data, offsets[row], length, StandardCharsets.UTF_8));
+        STRING_COPIES * length,
+        () -> new String(data, offsets[row], length, StandardCharsets.UTF_8));
   }
 
   /** The value of a row that is not NULL, copied. */

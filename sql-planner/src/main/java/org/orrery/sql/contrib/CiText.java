@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -177,6 +178,7 @@ final class CiText {
   }
 
   private static Pattern literal(Vector[] a, int row) {
+    HeapGuard.requireObjects(((BytesVector) a[1]).lengths()[row]);
     return Pattern.compile(Pattern.quote(textAt(a, 1, row)), CASELESS);
   }
 

@@ -31,6 +31,11 @@ public final class HeapGuard {
 
   private static final int RESERVE_DIVISOR = 4;
 
+  /** A small object with those that it holds, generously. */
+  private static final long OBJECT_BYTES = 128;
+
+  private static final int OBJECTS_A_LOOK = 8192;
+
   private static final int ROOM_AFTER_COLLECTION = 3;
 
   /** Held while a large request is looked at and taken, so that two do not count on one room. */
@@ -111,6 +116,24 @@ public final class HeapGuard {
   public static void requireAgain(long bytes) {
     if (!hasRoom(bytes)) {
       require(ROOM_AFTER_COLLECTION * bytes);
+    }
+  }
+
+  /**
+   * As {@link #require}, for code that makes many small objects. A parser asks for one for each
+   * character of its text, before it begins; that covers what is made of its result too.
+   */
+  public static void requireObjects(long count) {
+    if (count >= REQUEST_BYTES_MIN / OBJECT_BYTES) {
+      require(count * OBJECT_BYTES);
+    }
+  }
+
+  /** Is told the size of a list of small objects after each addition, and asks now and then. */
+  public static void listed(int count) {
+    if (count % OBJECTS_A_LOOK == 0) {
+      // The list's array grows by half, and is copied meanwhile.
+      requireAgain(OBJECTS_A_LOOK * OBJECT_BYTES + (long) Long.BYTES * count);
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /** Comma-separated identifiers, as in {@code search_path}. */
 public final class IdentifierList {
@@ -51,6 +52,7 @@ public final class IdentifierList {
   }
 
   private static @Nullable List<String> split(String text, char separator, boolean arePaths) {
+    HeapGuard.requireObjects(text.length());
     List<String> names = new ArrayList<>();
     int at = skipBlanks(text, 0);
     if (at == text.length()) {

@@ -3,6 +3,7 @@ package org.orrery.data.form;
 import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 
 /** The errors that several codecs share, in PostgreSQL's words. */
 public final class TypeErrors {
@@ -63,6 +64,9 @@ public final class TypeErrors {
   }
 
   public static String string(byte[] text, int offset, int length) {
+    if (length >= HeapGuard.REQUEST_BYTES_MIN) {
+      HeapGuard.require(2L * length);
+    }
     return new String(text, offset, length, StandardCharsets.UTF_8);
   }
 }

@@ -3,6 +3,7 @@ package org.orrery.data.label;
 import java.util.function.IntPredicate;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 
 /** Reads the texts of {@code LabelTypes}. */
 final class LabelReader {
@@ -14,6 +15,7 @@ final class LabelReader {
   private int at;
 
   LabelReader(String text, String typeName) {
+    HeapGuard.requireObjects(text.length());
     this.text = text;
     this.typeName = typeName;
   }

@@ -3,9 +3,13 @@ package org.orrery.data.regex;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.orrery.base.limit.HeapGuard;
 
 /** A compiled regular expression. Thread: any. */
 public final class Regex {
+
+  /** A group of three characters gets automata of its own. */
+  private static final long OBJECTS_A_CHARACTER = 4;
 
   /** Compiled expressions that are kept; the cache is emptied when it is full. */
   private static final int CACHE_MAX = 4096;
@@ -31,6 +35,7 @@ public final class Regex {
   private final List<Dfa> lookarounds;
 
   private Regex(Key key) {
+    HeapGuard.requireObjects(OBJECTS_A_CHARACTER * key.expression.length());
     var options = new RegexOptions(key.flags, key.isAsciiOnly);
     parsed = RegexParser.parse(key.expression, options);
     ignoresCase = options.ignoresCase;

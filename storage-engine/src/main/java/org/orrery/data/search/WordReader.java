@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.search.Lexeme.Position;
 
 /** Reads words, bare or in quotes, from the text forms of documents and queries. */
@@ -21,6 +22,7 @@ final class WordReader {
   private int at;
 
   WordReader(String text, String type, boolean isQuery) {
+    HeapGuard.requireObjects(text.length());
     this.text = text;
     this.type = type;
     this.isQuery = isQuery;

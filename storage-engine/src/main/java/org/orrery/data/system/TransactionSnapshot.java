@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * Which transactions a snapshot sees, by their numbers: {@code pg_snapshot}.
@@ -41,6 +42,7 @@ public record TransactionSnapshot(long min, long max, List<Long> open) {
 
   /** Reads {@code min:max:open,open}; null for anything else. */
   public static @Nullable TransactionSnapshot parse(String text) {
+    HeapGuard.requireObjects(text.length());
     String[] parts = text.split(":", -1);
     if (parts.length != 3) {
       return null;

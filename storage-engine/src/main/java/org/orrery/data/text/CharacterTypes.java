@@ -7,6 +7,7 @@ import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.setting.ClientEncoding;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.BytesVector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.Typmods;
@@ -139,7 +140,8 @@ public final class CharacterTypes {
       target.setBytes(row, text, offset, kept);
       return;
     }
-    byte[] padded = Arrays.copyOfRange(text, offset, offset + kept + missing);
+    ByteArrays.requireLength(offset + kept, missing);
+    byte[] padded = ByteArrays.copy(text, offset, kept + missing);
     Arrays.fill(padded, kept, padded.length, (byte) ' ');
     target.setBytes(row, padded, 0, padded.length);
   }

@@ -48,7 +48,7 @@ final class DatetimeTokens {
   }
 
   private boolean run() {
-    while (at < text.length()) {
+    while (at < text.length() && tokens.size() <= TOKENS_MAX) {
       char c = text.charAt(at);
       if (Ascii.isSpace(c)) {
         at++;

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * The values of an enum. In memory and on disk a value is a number that orders it among the others,
@@ -47,6 +48,8 @@ public final class EnumLabels {
 
   /** The values of new labels. */
   public static List<Label> numbered(List<String> names) {
+    // Each version of the catalog that has the type lists them anew.
+    HeapGuard.requireObjects(4L * names.size());
     var labels = new ArrayList<Label>();
     for (String name : names) {
       labels.add(new Label(GAP * (labels.size() + 1), name));

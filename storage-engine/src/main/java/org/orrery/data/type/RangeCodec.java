@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
@@ -195,6 +196,7 @@ final class RangeCodec implements TypeCodec {
           throw malformed("Unexpected end of input.");
         }
         ranges.add(member());
+        HeapGuard.listed(ranges.size());
         skipBlanks();
       }
       skipBlanks();

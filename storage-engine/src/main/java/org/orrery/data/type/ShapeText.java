@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.TypeErrors;
@@ -132,6 +133,7 @@ final class ShapeText {
       at++;
     }
     if (spanCount == spans.length) {
+      HeapGuard.requireObjects(spanCount);
       spans = Arrays.copyOf(spans, 2 * spanCount);
     }
     spans[spanCount++] = first;

@@ -32,6 +32,9 @@ import org.w3c.dom.Text;
 /** Expressions of XPath 1.0 over a document. */
 public final class XmlPath {
 
+  /** The JDK takes quadratic time for an expression, and cannot be cancelled. */
+  private static final int CHARACTERS_MAX = 100_000;
+
   private static final Pattern CALL = Pattern.compile("(count|string)\\((.+)\\)");
 
   private final XPathExpression compiled;
@@ -48,6 +51,9 @@ public final class XmlPath {
    * @param namespaces by the prefixes that the expression has
    */
   private XmlPath(String path, Map<String, String> namespaces) {
+    if (path.length() > CHARACTERS_MAX) {
+      throw OrreryException.of(SqlState.PROGRAM_LIMIT_EXCEEDED, "XPath expression is too long");
+    }
     XPath evaluator = XPathFactory.newDefaultInstance().newXPath();
     evaluator.setNamespaceContext(new Prefixes(namespaces));
     try {

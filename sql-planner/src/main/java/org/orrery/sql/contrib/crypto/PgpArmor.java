@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 
 /** Bytes as the text of an OpenPGP message (RFC 4880, section 6). */
 final class PgpArmor {
@@ -23,6 +24,8 @@ final class PgpArmor {
       headers.append(checked(keys.get(i), "key")).append(": ");
       headers.append(checked(values.get(i), "value")).append('\n');
     }
+    // The lines, their string, and the whole message; each is a third longer than the data.
+    HeapGuard.require(4L * data.length);
     String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(data);
     return "-----BEGIN PGP MESSAGE-----\n"
         + headers

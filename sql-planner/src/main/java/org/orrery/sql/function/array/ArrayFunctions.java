@@ -254,20 +254,17 @@ public final class ArrayFunctions {
       throw OrreryException.notSupported(
           "removing elements from multidimensional arrays is not supported");
     }
-    var objects = new ArrayList<@Nullable Object>();
+    Vector elements = Vector.allocate(array.elementType().kind(), array.count());
+    int count = 0;
     for (int i = 0; i < array.count(); i++) {
       if (!ArrayElements.isSame(array, i, a[1], row)) {
-        objects.add(array.elements().get(i));
+        elements.set(count++, array.elements().get(i));
       } else if (!isRemoval) {
-        objects.add(a[2].get(row));
+        elements.set(count++, a[2].get(row));
       }
     }
-    Vector elements = Vector.allocate(array.elementType().kind(), objects.size());
-    for (int i = 0; i < objects.size(); i++) {
-      elements.set(i, objects.get(i));
-    }
-    int[] sizes = isRemoval ? new int[] {objects.size()} : array.sizes();
-    if (objects.isEmpty()) {
+    int[] sizes = isRemoval ? new int[] {count} : array.sizes();
+    if (count == 0) {
       ArrayValue.empty(array.elementType()).store((BytesVector) result, row);
     } else {
       new ArrayValue(array.elementType(), sizes, array.lowerBounds(), elements)

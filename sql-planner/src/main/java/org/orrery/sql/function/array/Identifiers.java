@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.setting.IdentifierList;
 import org.orrery.data.form.Ascii;
 
@@ -26,6 +27,7 @@ final class Identifiers {
    * @throws OrreryException 22023 for what is no name
    */
   static List<String> parse(String text, boolean isStrict) {
+    HeapGuard.requireObjects(text.length());
     return new Identifiers(text).parse(isStrict);
   }
 

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
@@ -116,6 +117,7 @@ public final class SliceAssignment {
     if (source.size() < replaced) {
       throw Errors.badSubscript("source array too small");
     }
+    HeapGuard.require(2L * Long.BYTES * count);
     var elements = new ArrayList<@Nullable Object>(Collections.nCopies((int) count, null));
     int shift = array.dimensions() == 1 ? array.lowerBounds()[0] - first[0] : 0;
     List<? extends @Nullable Object> old = ArrayElements.objects(array);

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -234,6 +235,8 @@ public final class SortKeys {
       length = CharacterTypes.trimmedLength(data, start, length);
     }
     if (collator != null) {
+      // A character can stand for a whole phrase.
+      HeapGuard.requireObjects(length / 2);
       collator.getRawCollationKey(new String(data, start, length, StandardCharsets.UTF_8), raw);
       key.writeBytes(raw.bytes, 0, raw.size);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.form.Ascii;
 import org.orrery.sql.function.kernel.KeptParses;
 
@@ -70,6 +71,7 @@ final class DateTemplate {
   }
 
   private static List<Part> parse(String template) {
+    HeapGuard.requireObjects(template.length());
     var parser = new DateTemplate(template);
     while (parser.at < template.length()) {
       parser.part();

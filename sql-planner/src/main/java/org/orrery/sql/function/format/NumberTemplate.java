@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.sql.function.kernel.KeptParses;
 
 /** A parsed template for numbers: its parts and what they say together. */
@@ -74,6 +75,7 @@ final class NumberTemplate {
   }
 
   private static NumberTemplate parse(String text) {
+    HeapGuard.requireObjects(text.length());
     var template = new NumberTemplate();
     int at = 0;
     while (at < text.length()) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.form.Ascii;
 import org.orrery.sql.function.kernel.CancelCheck;
 import org.orrery.sql.function.search.Token.Kind;
@@ -43,7 +44,13 @@ final class DocumentParser {
 
   static List<Token> parse(String text, CancelCheck cancel) {
     var all = new ArrayList<Token>();
-    parse(text, cancel, all::addAll);
+    parse(
+        text,
+        cancel,
+        piece -> {
+          all.addAll(piece);
+          HeapGuard.requireObjects(all.size());
+        });
     return all;
   }
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonArray;
 import org.orrery.data.json.JsonValue.JsonObject;
@@ -168,6 +169,7 @@ record Documents(EvaluationContext context, Configuration configuration, CancelC
 
   /** The words of a text joined by an operator; of a phrase, as far apart as they are. */
   private QueryPart joined(Word written, Operator operator) {
+    HeapGuard.requireObjects(written.word().length());
     TsQuery.Node all = null;
     int distance = 0;
     for (Configuration.Found found : configuration.read(tokens(written.word()), cancel)) {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsQuery.Word;
 import org.orrery.sql.function.kernel.Errors;
@@ -336,14 +337,14 @@ final class Headline {
   }
 
   private String print() {
-    var text = new StringBuilder();
+    var text = new ByteSink(64);
     for (int i = shown.nextSetBit(0), last = i - 1; i >= 0; last = i, i = shown.nextSetBit(i + 1)) {
       Item item = items.get(i);
-      text.append(i > last + 1 ? options.delimiter : "");
+      text.writeString(i > last + 1 ? options.delimiter : "");
       if (item.token.kind() == Kind.TAG && !options.isAll) {
-        text.append(' ');
+        text.writeByte(' ');
       } else if (!item.isRepeated && !item.token.kind().hasParts()) {
-        text.append(
+        text.writeString(
             isHit(i) ? options.start + item.token.text() + options.stop : item.token.text());
       }
     }

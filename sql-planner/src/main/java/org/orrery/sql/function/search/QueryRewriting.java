@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.search.Lexeme;
 import org.orrery.data.search.TsQuery;
 import org.orrery.data.search.TsQuery.Node;
@@ -47,6 +48,10 @@ public final class QueryRewriting {
               case PHRASE -> 0;
             };
       };
+    }
+
+    long size() {
+      return 1 + operands.stream().mapToLong(Tree::size).sum();
     }
 
     boolean isChain() {
@@ -115,6 +120,8 @@ public final class QueryRewriting {
               Tree.of(target.root()).normalized(),
               with == null ? null : new Tree(with.head, with.operands, true));
       isRewritten = true;
+      // All places share one substitute so far.
+      HeapGuard.requireObjects(tree == null ? 0 : tree.size());
     }
     return this;
   }

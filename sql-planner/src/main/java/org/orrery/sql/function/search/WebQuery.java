@@ -1,6 +1,7 @@
 package org.orrery.sql.function.search;
 
 import java.util.function.Function;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.search.QueryPart;
 import org.orrery.data.search.TsQuery.Operator;
 
@@ -17,6 +18,7 @@ final class WebQuery {
   private int at;
 
   WebQuery(String text, Function<String, QueryPart> meaning) {
+    HeapGuard.requireObjects(text.length());
     this.text = text;
     this.meaning = meaning;
   }

@@ -6,6 +6,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.sql.function.Bindings;
 import org.orrery.sql.function.kernel.Errors;
 import org.orrery.sql.function.kernel.Kernels;
@@ -17,8 +18,7 @@ public final class UnicodeFunctions {
 
   public static void bind(Bindings to) {
     to.scalar(
-        Kernels.toText(
-            (_, a, row) -> Normalizer.normalize(textAt(a, 0, row), form(textAt(a, 1, row)))),
+        Kernels.toText((_, a, row) -> normalized(textAt(a, 0, row), form(textAt(a, 1, row)))),
         "normalize(text,text)");
     to.scalar(
         Kernels.test(
@@ -105,5 +105,13 @@ public final class UnicodeFunctions {
 
   private static OrreryException invalidPair() {
     return OrreryException.of(SqlState.SYNTAX_ERROR, "invalid Unicode surrogate pair");
+  }
+
+  private static String normalized(String text, Normalizer.Form form) {
+    if (form == Normalizer.Form.NFKD || form == Normalizer.Form.NFKC) {
+      // These forms write out a ligature as up to 18 characters.
+      HeapGuard.requireObjects(text.length());
+    }
+    return Normalizer.normalize(text, form);
   }
 }

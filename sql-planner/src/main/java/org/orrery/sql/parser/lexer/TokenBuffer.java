@@ -91,6 +91,7 @@ public final class TokenBuffer {
   }
 
   void add(byte kind, int start, int end, int code, @Nullable String text) {
+    HeapGuard.listed(count + 1);
     if (count == kinds.length) {
       grow();
     }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -201,6 +202,7 @@ final class RowFunctions {
   /** Pairs of {@code name=value} strings. */
   private static List<List<@Nullable Object>> options(@Nullable Object argument) {
     ArrayValue array = array(argument, BuiltinTypes.TEXT);
+    HeapGuard.requireObjects(2L * array.count());
     var rows = new ArrayList<List<@Nullable Object>>();
     for (int i = 0; i < array.count(); i++) {
       String option = ((BytesVector) array.elements()).getString(i);

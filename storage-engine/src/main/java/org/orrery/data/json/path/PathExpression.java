@@ -1,6 +1,5 @@
 package org.orrery.data.json.path;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.orrery.data.json.JsonValue;
 
@@ -20,12 +19,6 @@ public record PathExpression(List<PathItem> items) {
 
   static PathExpression of(PathItem item) {
     return new PathExpression(List.of(item));
-  }
-
-  PathExpression with(PathItem accessor) {
-    var longer = new ArrayList<>(items);
-    longer.add(accessor);
-    return new PathExpression(longer);
   }
 
   /** The first item. */

@@ -2,6 +2,7 @@ package org.orrery.data.json.path;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.form.Ascii;
 
 /** Splits a path into tokens, with PostgreSQL's errors. */
@@ -28,6 +29,7 @@ final class PathLexer {
   private String shown = "";
 
   PathLexer(String source) {
+    HeapGuard.requireObjects(source.length());
     this.source = source;
   }
 

@@ -271,10 +271,11 @@ final class PathParser {
     } else {
       expression = PathExpression.of(start());
     }
+    var items = new ArrayList<>(expression.items());
     while (isSymbol(".") || isSymbol("[") || isSymbol("?")) {
-      expression = expression.with(accessor());
+      items.add(accessor());
     }
-    return expression;
+    return new PathExpression(items);
   }
 
   private PathExpression parenthesized(boolean isPredicate) {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Numeric;
 import org.orrery.data.json.JsonValue;
 import org.orrery.data.json.JsonValue.JsonArray;
@@ -144,13 +145,19 @@ final class PathEvaluator {
         value,
         item -> {
           if (!path.isStrict() && item instanceof JsonArray(var elements)) {
-            found.addAll(elements);
+            elements.forEach(each -> keep(each, found));
           } else {
-            found.add(item);
+            keep(item, found);
           }
           return false;
         });
     return found;
+  }
+
+  /** Adds a result to others; a path can find far more than its document has. */
+  static void keep(JsonValue item, List<JsonValue> found) {
+    found.add(item);
+    HeapGuard.listed(found.size());
   }
 
   private boolean next(List<PathItem> items, int index, JsonValue value, Sink sink) {
@@ -353,7 +360,7 @@ final class PathEvaluator {
         expression,
         value,
         item -> {
-          found.add(item);
+          keep(item, found);
           return false;
         });
     if (found.size() != 1 || !(found.getFirst() instanceof JsonNumber(var number))) {

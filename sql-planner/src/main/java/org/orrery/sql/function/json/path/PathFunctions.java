@@ -88,7 +88,7 @@ public final class PathFunctions {
     var found = new ArrayList<JsonValue>();
     evaluator.query(
         item -> {
-          found.add(item);
+          PathEvaluator.keep(item, found);
           return false;
         });
     return found;
