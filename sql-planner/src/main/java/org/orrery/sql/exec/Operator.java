@@ -36,15 +36,10 @@ public interface Operator extends AutoCloseable {
 
   /**
    * Promises, before the first batch, that the reader has a use for some columns only. The others
-   * may then be NULL or have wrong values. Only long inputs ask for the set, on any thread.
+   * may then be NULL, and values that it does not read may be wrong. Only long inputs ask for the
+   * use, on any thread.
    */
-  default void readOnly(Supplier<BitSet> columns) {}
-
-  /**
-   * Promises likewise that the reader asks of all other columns at most whether they are NULL.
-   * Their values may then be wrong.
-   */
-  default void readValuesOf(Supplier<BitSet> columns) {}
+  default void readOnly(Supplier<ColumnUse> use) {}
 
   /**
    * Promises that from the next batch on, the reader calls {@link #complete} before it reads a

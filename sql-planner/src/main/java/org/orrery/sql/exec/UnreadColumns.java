@@ -14,16 +14,16 @@ import org.orrery.sql.exec.plan.Exprs;
  * them or keeps their values. One thread at a time.
  */
 public final class UnreadColumns {
-  private final Supplier<BitSet> read;
+  private final Supplier<ColumnUse> use;
   private final Expr condition;
   private int rowsBefore = DeferredInput.ROWS_BEFORE;
   private int[] unread = {};
   private Vector[] nulls = {};
 
-  /** The columns of a condition that are not among those that are {@code read}. */
-  public UnreadColumns(Expr condition, Supplier<BitSet> read) {
+  /** The columns of a condition that a reader has no use for. */
+  public UnreadColumns(Expr condition, Supplier<ColumnUse> use) {
     this.condition = condition;
-    this.read = read;
+    this.use = use;
   }
 
   /** Puts NULLs into the unread columns of a batch; returns how many of these it lacked. */
@@ -31,7 +31,7 @@ public final class UnreadColumns {
     if (rowsBefore > 0) {
       rowsBefore -= batch.rowCount();
       if (rowsBefore <= 0) {
-        begin(read.get());
+        begin(use.get().read());
       }
     }
     int lacked = 0;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Evaluator;
@@ -263,7 +264,7 @@ public final class HashJoinOperator implements Operator {
     if (left == null || keyed == null) {
       left = leftOfTable.apply(firstTable);
       keyed = new DeferredInput(left, this::keyColumns);
-      left.readOnly(this::readOfLeft);
+      left.readOnly(() -> ColumnUse.of(readOfLeft()));
       if (needs != null) {
         left.readLate(needs);
       }

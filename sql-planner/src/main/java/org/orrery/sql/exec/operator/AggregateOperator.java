@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.SharedWork;
@@ -465,8 +466,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     input.readLate(needs());
     long valuesBefore = hasDistinct ? target.distinctCount() : 0;
     long rows = 0;
-    input.readOnly(() -> readColumns(true));
-    input.readValuesOf(() -> readColumns(false));
+    input.readOnly(() -> new ColumnUse(readColumns(true), readColumns(false)));
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.ChosenPartitions;
 import org.orrery.sql.exec.plan.KeyRange;
@@ -37,8 +38,7 @@ final class AppendOperator implements Operator {
   private @Nullable Operator current;
   private int nextInput;
   private boolean isDeferring;
-  private @Nullable Supplier<BitSet> read;
-  private @Nullable Supplier<BitSet> valuesRead;
+  private @Nullable Supplier<ColumnUse> read;
   private long rejectedByEnded;
 
   /** An operator that may leave out the rows that fail some filters. */
@@ -78,9 +78,6 @@ final class AppendOperator implements Operator {
         if (read != null) {
           current.readOnly(read);
         }
-        if (valuesRead != null) {
-          current.readValuesOf(valuesRead);
-        }
         if (isDeferring) {
           current.defer();
         }
@@ -96,13 +93,8 @@ final class AppendOperator implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<BitSet> columns) {
-    read = columns;
-  }
-
-  @Override
-  public void readValuesOf(Supplier<BitSet> columns) {
-    valuesRead = columns;
+  public void readOnly(Supplier<ColumnUse> use) {
+    read = use;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
@@ -382,7 +383,7 @@ final class PreparedJoins implements AutoCloseable {
                         filters,
                         true,
                         rows -> {
-                          rows.readOnly(read);
+                          rows.readOnly(() -> ColumnUse.of(read.get()));
                           return reader.apply(rows);
                         }));
     if (!build.isGivenUp() && !(mayBeKept && factory.builds().keep(join, build))) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -41,7 +42,7 @@ final class ReadAhead implements Operator {
 
   private long countedRejections;
   private @Nullable RoundsAhead rest;
-  private @Nullable Supplier<BitSet> read;
+  private @Nullable Supplier<ColumnUse> read;
   private boolean isPicky;
 
   /**
@@ -168,9 +169,9 @@ final class ReadAhead implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<BitSet> columns) {
-    read = columns;
-    first.readOnly(columns);
+  public void readOnly(Supplier<ColumnUse> use) {
+    read = use;
+    first.readOnly(use);
   }
 
   @Override

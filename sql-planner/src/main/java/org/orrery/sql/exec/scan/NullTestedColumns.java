@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
@@ -16,13 +17,13 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 final class NullTestedColumns {
 
   private final TableScan scan;
-  private final Supplier<BitSet> valuesRead;
+  private final Supplier<ColumnUse> use;
   private int rowsBefore = DeferredInput.ROWS_BEFORE;
   private @Nullable BitSet columns;
 
-  NullTestedColumns(TableScan scan, Supplier<BitSet> valuesRead) {
+  NullTestedColumns(TableScan scan, Supplier<ColumnUse> use) {
     this.scan = scan;
-    this.valuesRead = valuesRead;
+    this.use = use;
   }
 
   /** Counts the rows of a block that is about to be read. */
@@ -34,7 +35,7 @@ final class NullTestedColumns {
   }
 
   private BitSet find() {
-    var values = (BitSet) valuesRead.get().clone();
+    var values = (BitSet) use.get().values().clone();
     if (scan.filter() != null) {
       Exprs.addValueInputs(scan.filter(), values);
     }

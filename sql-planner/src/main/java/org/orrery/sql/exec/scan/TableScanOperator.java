@@ -17,6 +17,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.LongRowSlices;
 import org.orrery.sql.exec.Operator;
@@ -281,16 +282,9 @@ public final class TableScanOperator implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<BitSet> columns) {
-    unread = scan.filter() == null ? null : new UnreadColumns(scan.filter(), columns);
-    if (nullTested == null) {
-      readValuesOf(columns);
-    }
-  }
-
-  @Override
-  public void readValuesOf(Supplier<BitSet> columns) {
-    nullTested = hasText && !hasKeyOfText ? new NullTestedColumns(scan, columns) : null;
+  public void readOnly(Supplier<ColumnUse> use) {
+    unread = scan.filter() == null ? null : new UnreadColumns(scan.filter(), use);
+    nullTested = hasText && !hasKeyOfText ? new NullTestedColumns(scan, use) : null;
   }
 
   @Override

@@ -9,6 +9,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.UnreadColumns;
@@ -147,14 +148,9 @@ public final class FilterOperator implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<BitSet> columns) {
-    unread = new UnreadColumns(allOf(rest), columns);
-    input.readOnly(
-        () -> {
-          BitSet read = Exprs.inputSet(rest);
-          read.or(columns.get());
-          return read;
-        });
+  public void readOnly(Supplier<ColumnUse> use) {
+    unread = new UnreadColumns(allOf(rest), use);
+    input.readOnly(() -> use.get().and(Exprs.inputSet(rest)));
   }
 
   @Override

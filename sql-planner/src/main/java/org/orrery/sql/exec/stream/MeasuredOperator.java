@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.seam.Clock;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.PlanMeasures;
@@ -80,13 +81,8 @@ public final class MeasuredOperator implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<BitSet> columns) {
-    measured.readOnly(columns);
-  }
-
-  @Override
-  public void readValuesOf(Supplier<BitSet> columns) {
-    measured.readValuesOf(columns);
+  public void readOnly(Supplier<ColumnUse> use) {
+    measured.readOnly(use);
   }
 
   @Override

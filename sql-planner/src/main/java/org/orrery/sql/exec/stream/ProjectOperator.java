@@ -10,6 +10,7 @@ import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.PackedViews;
 import org.orrery.data.Vector;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.derived.DerivingInput;
 import org.orrery.sql.exec.eval.ColumnEvaluators;
@@ -36,7 +37,7 @@ public final class ProjectOperator implements Operator {
    */
   private @Nullable BitSet operands;
 
-  private @Nullable Supplier<BitSet> valueOutputs;
+  private @Nullable Supplier<ColumnUse> outputUse;
   private @Nullable Batch last;
   private boolean isDeferring;
 
@@ -50,17 +51,16 @@ public final class ProjectOperator implements Operator {
     this.late = new LateError(expressions);
     this.deriving =
         new DerivingInput(input, () -> columns.mayCompileAgain() ? computedOutputs() : List.of());
-    input.readOnly(() -> Exprs.inputSet(expressions));
-    input.readValuesOf(this::valueInputs);
+    input.readOnly(() -> new ColumnUse(Exprs.inputSet(expressions), valueInputs()));
   }
 
   @Override
-  public void readValuesOf(Supplier<BitSet> outputs) {
-    valueOutputs = outputs;
+  public void readOnly(Supplier<ColumnUse> use) {
+    outputUse = use;
   }
 
   private BitSet valueInputs() {
-    BitSet outputs = valueOutputs == null ? null : valueOutputs.get();
+    BitSet outputs = outputUse == null ? null : outputUse.get().values();
     var inputs = new BitSet();
     for (int i = 0; i < expressions.size(); i++) {
       if (outputs == null || outputs.get(i) || passed(expressions.get(i)) < 0) {
