@@ -123,6 +123,9 @@ public final class ByteSink {
   /** Writes a string as UTF-8, without terminator. */
   public void writeString(String value) {
     if (value.length() > SHORT_CHARS_MAX || !writeAscii(value)) {
+      if (value.length() >= HeapGuard.REQUEST_BYTES_MIN) {
+        HeapGuard.require(2L * value.length());
+      }
       byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
       writeBytes(utf8, 0, utf8.length);
     }

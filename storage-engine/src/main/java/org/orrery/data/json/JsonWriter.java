@@ -45,37 +45,34 @@ public final class JsonWriter {
 
   /** Appends a string in quotes, with the escapes that PostgreSQL uses. */
   public static void writeString(String text, ByteSink sink) {
-    int plain = 0;
-    while (plain < text.length() && isPlain(text.charAt(plain))) {
-      plain++;
-    }
-    if (plain == text.length()) {
-      sink.writeByte('"');
-      sink.writeString(text);
-      sink.writeByte('"');
-      return;
-    }
-    var escaped = new StringBuilder(text.length() + 2).append('"').append(text, 0, plain);
-    for (int i = plain; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '"' -> escaped.append("\\\"");
-        case '\\' -> escaped.append("\\\\");
-        case '\b' -> escaped.append("\\b");
-        case '\f' -> escaped.append("\\f");
-        case '\n' -> escaped.append("\\n");
-        case '\r' -> escaped.append("\\r");
-        case '\t' -> escaped.append("\\t");
-        default -> {
-          if (c < ' ') {
-            escaped.append("\\u00").append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
-          } else {
-            escaped.append(c);
-          }
-        }
+    sink.writeByte('"');
+    int written = 0;
+    for (int i = 0; i < text.length(); i++) {
+      if (!isPlain(text.charAt(i))) {
+        sink.writeString(text.substring(written, i));
+        writeEscape(text.charAt(i), sink);
+        written = i + 1;
       }
     }
-    sink.writeString(escaped.append('"').toString());
+    sink.writeString(text.substring(written));
+    sink.writeByte('"');
+  }
+
+  private static void writeEscape(char c, ByteSink sink) {
+    sink.writeByte('\\');
+    switch (c) {
+      case '"', '\\' -> sink.writeByte(c);
+      case '\b' -> sink.writeByte('b');
+      case '\f' -> sink.writeByte('f');
+      case '\n' -> sink.writeByte('n');
+      case '\r' -> sink.writeByte('r');
+      case '\t' -> sink.writeByte('t');
+      default -> {
+        sink.writeString("u00");
+        sink.writeByte(HEX.charAt(c >> 4));
+        sink.writeByte(HEX.charAt(c & 15));
+      }
+    }
   }
 
   /** Whether UTF-8 stands between quotes as it is. */

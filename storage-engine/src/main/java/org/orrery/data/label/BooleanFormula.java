@@ -90,18 +90,27 @@ public final class BooleanFormula<T> {
 
   @Override
   public String toString() {
-    return text(root, true);
+    var text = new StringBuilder();
+    write(root, true, text);
+    return text.toString();
   }
 
-  private String text(Node<T> node, boolean isOutermost) {
-    return switch (node) {
-      case Term<T>(T term) -> String.valueOf(term);
-      case Not<T>(var operand) ->
-          operand instanceof Term ? "!" + text(operand, true) : "!( " + text(operand, true) + " )";
-      case Joined<T>(boolean isAny, var left, var right) -> {
-        String both = text(left, false) + (isAny ? " | " : " & ") + text(right, false);
-        yield isAny && !isOutermost ? "( " + both + " )" : both;
+  private void write(Node<T> node, boolean isOutermost, StringBuilder text) {
+    switch (node) {
+      case Term<T>(T term) -> text.append(term);
+      case Not<T>(var operand) -> {
+        text.append(operand instanceof Term ? "!" : "!( ");
+        write(operand, true, text);
+        text.append(operand instanceof Term ? "" : " )");
       }
-    };
+      case Joined<T>(boolean isAny, var left, var right) -> {
+        boolean isEnclosed = isAny && !isOutermost;
+        text.append(isEnclosed ? "( " : "");
+        write(left, false, text);
+        text.append(isAny ? " | " : " & ");
+        write(right, false, text);
+        text.append(isEnclosed ? " )" : "");
+      }
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -107,6 +108,7 @@ public record Shape(Kind kind, List<Double> numbers, boolean isClosed) {
     if (count <= 0 || (end - at) / 8 != count || (end - at) % 8 != 0) {
       throw TypeErrors.badBinary();
     }
+    HeapGuard.requireObjects(count);
     var numbers = new ArrayList<Double>(count);
     for (; at < end; at += 8) {
       numbers.add(Double.longBitsToDouble(Ascii.readLong(bytes, at)));

@@ -80,12 +80,7 @@ public final class FinishedGroups implements Operator {
       var results = new GroupResults(groups, memory::close, context);
       rest = results;
       partitions.makeRoom(table);
-      partitions.takeRows(
-          partition,
-          rows -> {
-            groups.add(rows);
-            groups.count(memory, 0);
-          });
+      partitions.takeRows(partition, rows -> groups.add(rows, memory, 0));
       if (computesResults && !groups.overflows()) {
         computeResults(results, groups.retainedBytes());
       }

@@ -94,8 +94,7 @@ public final class GroupResults implements Operator {
       sets = new GroupingSets(List.of(overflow.grouping().get()), false);
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         context.checkCancelled();
-        sets.add(batch);
-        sets.count(memory, level);
+        sets.add(batch, memory, level);
       }
     }
   }

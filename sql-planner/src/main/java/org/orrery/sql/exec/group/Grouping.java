@@ -12,6 +12,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
@@ -180,6 +181,12 @@ public final class Grouping {
   /** Whether rows of new groups go to files. */
   public boolean overflows() {
     return overflow != null;
+  }
+
+  /** Whether a new group may take far more memory than its row, as a histogram does. */
+  boolean mayHaveLargeGroups() {
+    return table != null
+        && Each.any(plan.calls(), call -> call.type().kind() == PhysicalKind.BYTES);
   }
 
   /** Whether memory grows with the rows of known groups. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -18,6 +19,15 @@ import org.orrery.sql.exec.rows.SpillPartitions;
  * thread.
  */
 public final class GroupingSets {
+
+  /** Memory that the rows between two counts should take at most. */
+  private static final long STEP_BYTES = 4 << 20;
+
+  private static final int FIRST_STEP_ROWS = 16;
+
+  /** A batch of new groups in so many sets stays below {@link #STEP_BYTES}, if they are small. */
+  private static final int FEW_SETS = 16;
+
   private List<Grouping> all;
 
   /** The sets that get the rows. */
@@ -29,6 +39,11 @@ public final class GroupingSets {
   private @Nullable Supplier<GroupPartitions> partitions;
 
   private boolean keepsGroups;
+
+  /** How many rows are added before the next count; 0 for whole batches. */
+  private int stepRows;
+
+  private long countedBytes;
 
   /** What was told of these sets last. */
   private QueryMemory.@Nullable Share share;
@@ -43,6 +58,8 @@ public final class GroupingSets {
    */
   public GroupingSets(List<Grouping> all, boolean mayWait) {
     this.all = all;
+    this.stepRows =
+        all.size() > FEW_SETS || all.getFirst().mayHaveLargeGroups() ? FIRST_STEP_ROWS : 0;
     if (all.size() == 1 || !mayWait || !all.getFirst().hasReusableStates()) {
       this.direct = all;
       return;
@@ -78,8 +95,28 @@ public final class GroupingSets {
     }
   }
 
-  /** Adds the selected rows of an input batch. */
-  public void add(Batch batch) {
+  /**
+   * Adds the selected rows of an input batch, and {@linkplain #count counts}. Where a few rows can
+   * take much memory, it counts within the batch too.
+   */
+  public void add(Batch batch, QueryMemory.Share memory, int level) {
+    if (stepRows == 0) {
+      add(batch);
+      count(memory, level);
+      return;
+    }
+    for (int from = 0, to; from < batch.size(); from = to) {
+      to = Math.min(batch.size(), from + stepRows);
+      long before = countedBytes;
+      add(to - from == batch.size() ? batch : batch.range(from, to));
+      count(memory, level);
+      long grown = Math.max(1, countedBytes - before);
+      stepRows = Math.clamp(STEP_BYTES * (to - from) / grown, 1, Integer.MAX_VALUE / 2);
+    }
+  }
+
+  /** Adds rows without counting. */
+  void add(Batch batch) {
     if (scatter != null) {
       if (keepsGroups) {
         first().addKnown(batch, scatter::add);
@@ -89,6 +126,9 @@ public final class GroupingSets {
       return;
     }
     for (int i = 0; i < direct.size(); i++) {
+      if (i % FEW_SETS == FEW_SETS - 1) {
+        HeapGuard.requireAgain(STEP_BYTES);
+      }
       direct.get(i).add(batch);
     }
     if (partitions != null && share != null && first().wantsPartitions(share)) {
@@ -207,6 +247,7 @@ public final class GroupingSets {
       bytes = retainedBytes();
     }
     share = memory;
+    countedBytes = bytes;
     memory.set(bytes);
     boolean stops = !memory.mayDouble() && grows();
     if (stops) {

@@ -470,8 +470,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     try (input) {
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         factory.context().checkCancelled();
-        add(batch, target);
-        target.count(memory, 0);
+        add(batch, target, memory);
         addedRows.addAndGet(batch.size());
         rows += batch.size();
         if (trial != null && trial.endsAt(target.groupCount(), rows, memory)) {
@@ -485,14 +484,14 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     return target;
   }
 
-  private void add(Batch batch, GroupingSets target) {
+  private void add(Batch batch, GroupingSets target, QueryMemory.Share memory) {
     if (!isCounted) {
-      target.add(batch);
+      target.add(batch, memory, 0);
       return;
     }
     long groups = target.groupCount();
     long values = hasDistinct ? target.distinctCount() : 0;
-    target.add(batch);
+    target.add(batch, memory, 0);
     long moreGroups = target.groupCount() - groups;
     long moreValues = hasDistinct ? target.distinctCount() - values : 0;
     addedGroups.addAndGet(moreGroups);

@@ -68,7 +68,7 @@ final class PercentileAccumulator implements RowAccumulator, UnsortedAccumulator
     int count = counts[group];
     if (count == values[group].length) {
       if (count == 0) {
-        fractions[group] = arguments[0].get(row);
+        keepFractions(group, arguments[0].get(row));
       }
       resize(group, Accumulator.grown(count, count + 1));
     }
@@ -78,6 +78,15 @@ final class PercentileAccumulator implements RowAccumulator, UnsortedAccumulator
                 Double.doubleToLongBits(((DoubleVector) input).getDouble(row)))
             : ((LongVector) input).getLong(row);
     counts[group] = count + 1;
+  }
+
+  private void keepFractions(int group, @Nullable Object given) {
+    valueBytes += bytesOf(given) - bytesOf(fractions[group]);
+    fractions[group] = given;
+  }
+
+  private static int bytesOf(@Nullable Object fractions) {
+    return fractions instanceof byte[] array ? array.length : 0;
   }
 
   private void resize(int group, int length) {
@@ -99,7 +108,7 @@ final class PercentileAccumulator implements RowAccumulator, UnsortedAccumulator
         }
         System.arraycopy(from.values[i], 0, values[group], counts[group], more);
         counts[group] = total;
-        fractions[group] = from.fractions[i];
+        keepFractions(group, from.fractions[i]);
         from.forget(i);
       }
     }

@@ -1,6 +1,5 @@
 package org.orrery.sql.function.json;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -11,6 +10,7 @@ import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
+import org.orrery.data.form.TypeErrors;
 import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.json.JsonWriter;
 import org.orrery.data.json.JsonbText;
@@ -127,7 +127,7 @@ final class JsonPrinter {
       sink.writeByte('"');
       return;
     }
-    var text = new String(sink.array(), start, sink.length() - start, StandardCharsets.UTF_8);
+    var text = TypeErrors.string(sink.array(), start, sink.length() - start);
     sink.truncate(start - 1);
     JsonWriter.writeString(text, sink);
   }

@@ -50,8 +50,9 @@ public final class QueryRewriting {
       };
     }
 
-    long size() {
-      return 1 + operands.stream().mapToLong(Tree::size).sum();
+    /** Its nodes, where each new part counts as so many. */
+    long size(long ofNew) {
+      return isNew ? ofNew : 1 + operands.stream().mapToLong(each -> each.size(ofNew)).sum();
     }
 
     boolean isChain() {
@@ -121,7 +122,7 @@ public final class QueryRewriting {
               with == null ? null : new Tree(with.head, with.operands, true));
       isRewritten = true;
       // All places share one substitute so far.
-      HeapGuard.requireObjects(tree == null ? 0 : tree.size());
+      HeapGuard.requireObjects(tree == null ? 0 : tree.size(with == null ? 0 : with.size(0)));
     }
     return this;
   }

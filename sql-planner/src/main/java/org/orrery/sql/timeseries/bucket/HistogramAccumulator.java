@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
@@ -102,7 +103,8 @@ public final class HistogramAccumulator implements RowAccumulator, PortableAccum
     if (buckets <= 0 || buckets > ArrayValue.ELEMENTS_MAX - 2) {
       throw noBucket("count must be greater than zero");
     }
-    return new int[buckets + 2];
+    // Room for the result too, which has eight bytes for each.
+    return HeapGuard.allocate(3L * Integer.BYTES * buckets, () -> new int[buckets + 2]);
   }
 
   private static void check(double min, double max) {

@@ -7,6 +7,7 @@ import static org.orrery.sql.function.FunctionList.required;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.type.SummaryTypes;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.sql.function.FunctionList;
@@ -42,7 +43,10 @@ final class CountMinSketch implements Summary<CountMinSketch> {
       throw Errors.invalidParameter(
           "a count-min sketch can have at most " + COUNTERS_MAX + " counters");
     }
-    return new CountMinSketch((int) width, new long[(int) (width * depth)]);
+    return new CountMinSketch(
+        (int) width,
+        HeapGuard.allocate(
+            (long) (width * depth) * Long.BYTES, () -> new long[(int) (width * depth)]));
   }
 
   static void declare(FunctionList list) {

@@ -1,0 +1,84 @@
+package org.orrery.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.orrery.base.tier.Lengthy;
+import org.orrery.bench.process.OrreryServer;
+import org.orrery.it.harness.RowSet;
+import org.orrery.it.harness.SqlFile;
+
+/** A short statement that asks for more than the heap has fails by itself; the server lives on. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HugeValuesIT {
+
+  /** A guard that counts too little lets the sizes between the least and the greatest through. */
+  private static final List<Integer> SIZES = List.of(1_000_000, 4_000_000, 16_000_000);
+
+  private final OrreryServer server = OrreryServer.start("256m");
+
+  @BeforeAll
+  void createExtensions() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(server.url());
+        Statement statement = connection.createStatement()) {
+      for (String name : List.of("citext", "ltree", "intarray", "pgcrypto")) {
+        statement.execute("CREATE EXTENSION " + name);
+      }
+    }
+  }
+
+  @AfterAll
+  void close() {
+    server.close();
+  }
+
+  static List<String> statements() {
+    return SqlFile.read("huge.sql").stream().map(SqlFile.Question::sql).toList();
+  }
+
+  @Lengthy
+  @ParameterizedTest
+  @MethodSource("statements")
+  void isAnsweredOrRefused(String sql) throws SQLException {
+    if (!server.isAlive()) {
+      server.start();
+    }
+    try (Connection connection = DriverManager.getConnection(server.url());
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET statement_timeout = '1s'; SET log_min_messages = fatal");
+      for (int size : SIZES) {
+        try {
+          statement.execute(sql.replace(":n", String.valueOf(size)));
+        } catch (SQLException e) {
+          assertThat(e.getSQLState()).as("size %d", size).doesNotMatch("08...|XX...|42883|42704");
+        }
+      }
+    }
+    assertThat(server.isAlive()).as(server.lastLog()).isTrue();
+  }
+
+  @Test
+  void groupsWithLargeStatesGoToFiles() throws SQLException {
+    String sql =
+        """
+        SELECT count(*), sum(estimate) FROM (
+          SELECT distinct_count(hyperloglog(262144, g)) AS estimate
+          FROM generate_series(1, 1100) g GROUP BY g) groups\
+        """;
+    try (Connection connection = DriverManager.getConnection(server.url())) {
+      assertThat(RowSet.of(connection, sql).rows()).containsExactly(List.of("1100", "1100"));
+    }
+  }
+}
