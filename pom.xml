@@ -51,7 +51,7 @@
     <test.omitted>lengthy</test.omitted>
     <!-- The integration tests that run a second time, through a follower. -->
     <it.follower>${it.follower.short}</it.follower>
-    <it.follower.short>BatchesIT,CatalogIT,CopyTargetsIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,ErrorsIT,HypertableIT,LogInSettingsIT,SerializableIT</it.follower.short>
+    <it.follower.short>BatchesIT,CatalogIT,CopyTargetsIT,SessionsIT,ClientsIT,NotificationsIT,PasswordsIT,ErrorsIT,HypertableIT,LogInSettingsIT,SerializableIT,WatchingIT</it.follower.short>
     <!-- How often model checks run; each has a default of its own. -->
     <model.flags/>
     <!-- The flags that the launcher gives the server's JVM; tests run with the same. -->

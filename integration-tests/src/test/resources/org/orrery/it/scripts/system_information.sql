@@ -91,6 +91,23 @@ SELECT pg_column_size(t), pg_column_size(t || ''), pg_column_size(n), pg_column_
 SELECT pg_column_size(ARRAY['a', 'bcdef']), pg_column_size(ROW(1::int2, 2::int8)), pg_column_size(NULL::text);
 --> (pg_column_size int4, pg_column_size int4, pg_column_size int4)
 --> 44 | 40 | NULL
+SELECT doc, pg_column_size(doc::jsonb) FROM (VALUES ('null'), ('"ä\n"'), ('0.000'), ('-9999'), ('10000'), ('0.00001'), ('-12345.00010'),
+  ('[]'), ('{}'), ('["a", 1, [true, "bc", 2.5], {}]'), ('{"a\"b": "x", "ü": {"k": [1, "y", 100000000]}, "": 7}')) AS docs (doc);
+--> (doc text, pg_column_size int4)
+--> null | 12
+--> "ä\n" | 15
+--> 0.000 | 18
+--> -9999 | 20
+--> 10000 | 20
+--> 0.00001 | 20
+--> -12345.00010 | 24
+--> [] | 8
+--> {} | 8
+--> ["a", 1, [true, "bc", 2.5], {}] | 72
+--> {"a\"b": "x", "ü": {"k": [1, "y", 100000000]}, "": 7} | 101
+SELECT pg_column_size('1e300'::jsonb), pg_column_size('[1e-70]'::jsonb), pg_column_size('1e255'::jsonb), pg_column_size('1e256'::jsonb);
+--> (pg_column_size int4, pg_column_size int4, pg_column_size int4, pg_column_size int4)
+--> 22 | 22 | 20 | 22
 
 -- What the server says of its limits and habits.
 SELECT sizing_id, sizing_name, supported_value FROM information_schema.sql_sizing WHERE supported_value IN (63, 1600) ORDER BY 1;

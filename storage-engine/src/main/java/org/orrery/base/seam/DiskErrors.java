@@ -16,6 +16,9 @@ public final class DiskErrors {
   /** Message of the {@link IOException}s that every {@link FileStore} throws on a full volume. */
   public static final String DISK_FULL = "No space left on device";
 
+  /** The text of EMFILE, with which that of ENFILE begins. */
+  private static final String NO_HANDLES = "Too many open files";
+
   /** Message of the {@link IOException}s of a shared store that is another node's now. */
   public static final String TAKEN_OVER = "this node no longer leads the cluster";
 
@@ -90,7 +93,10 @@ public final class DiskErrors {
           .causedBy(cause);
     }
     SqlState state = isDiskFull(cause) ? SqlState.DISK_FULL : SqlState.IO_ERROR;
-    return OrreryException.of(state, "%s", failure).causedBy(cause);
+    OrreryException error = OrreryException.of(state, "%s", failure).causedBy(cause);
+    return String.valueOf(cause.getMessage()).contains(NO_HANDLES)
+        ? error.withDetail(NO_HANDLES + ".").withHint("Raise the server's limit of open files.")
+        : error;
   }
 
   /**

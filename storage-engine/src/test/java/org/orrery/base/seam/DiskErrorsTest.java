@@ -18,6 +18,16 @@ class DiskErrorsTest {
   }
 
   @Test
+  void aLackOfFileHandlesIsNamed() {
+    var error =
+        DiskErrors.error(
+            "could not open", new FileSystemException("f", null, "Too many open files"));
+
+    assertThat(error.detail()).isEqualTo("Too many open files.");
+    assertThat(DiskErrors.isDamage(error)).isFalse();
+  }
+
+  @Test
   void otherErrorsAreNot() {
     assertThat(DiskErrors.isDiskFull(new IOException("Input/output error"))).isFalse();
     assertThat(DiskErrors.isDiskFull(new IOException())).isFalse();

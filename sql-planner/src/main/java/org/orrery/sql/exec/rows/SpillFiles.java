@@ -139,7 +139,6 @@ public final class SpillFiles {
   }
 
   static OrreryException failed(String what, IOException e) {
-    SqlState state = DiskErrors.isDiskFull(e) ? SqlState.DISK_FULL : SqlState.IO_ERROR;
-    return OrreryException.of(state, "could not %s a temporary file", what).causedBy(e);
+    return DiskErrors.error("could not " + what + " a temporary file", e);
   }
 }

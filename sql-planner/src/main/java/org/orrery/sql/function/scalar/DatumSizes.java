@@ -2,16 +2,13 @@ package org.orrery.sql.function.scalar;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
-import org.orrery.data.form.FormatSettings;
-import org.orrery.data.form.Typmods;
-import org.orrery.data.json.JsonParser;
-import org.orrery.data.json.JsonValue;
+import org.orrery.data.json.JsonCursor;
+import org.orrery.data.json.JsonWriter;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RangeBound;
@@ -73,26 +70,53 @@ public final class DatumSizes {
       return range(type.boundType(), RangeValue.read(type.boundType(), value, row));
     } else if (isByLength(type)) {
       return (long) LENGTH_BYTES + ((BytesVector) value).lengths()[row];
+    } else if (type == BuiltinTypes.JSONB) {
+      return jsonb((BytesVector) value, row);
     }
     var binary = new ByteSink(64);
     type.codec().formatBinary(value, row, binary);
     if (type == BuiltinTypes.NUMERIC) {
       return numeric(binary);
-    } else if (type == BuiltinTypes.JSONB) {
-      String text = new String(binary.array(), 1, binary.length() - 1, StandardCharsets.UTF_8);
-      return jsonb(JsonParser.parse(text));
     }
     // The binary form of an address also says whether it is a cidr, and how long it is.
     boolean isAddress = type == BuiltinTypes.INET || type == BuiltinTypes.CIDR;
     return (long) LENGTH_BYTES + binary.length() - (isAddress ? 2 : 0);
   }
 
-  /** Weight and scale share two bytes if they are small; two bytes hold four digits. */
   private static long numeric(ByteSink binary) {
     var fields = ByteBuffer.wrap(binary.array());
-    int groups = Short.toUnsignedInt(fields.getShort(0));
-    int weight = fields.getShort(2);
-    boolean isSmall = weight >= -64 && weight < 64 && fields.getShort(6) < 64;
+    return numeric(Short.toUnsignedInt(fields.getShort(0)), fields.getShort(2), fields.getShort(6));
+  }
+
+  /** Of a number in a {@code jsonb}, which has no exponent. */
+  private static long numeric(byte[] text, int from, int to) {
+    int point = to;
+    int first = -1;
+    int last = -1;
+    for (int at = from; at < to; at++) {
+      if (text[at] == '.') {
+        point = at;
+      } else if (text[at] > '0') {
+        first = first < 0 ? at : first;
+        last = at;
+      }
+    }
+    int scale = Math.max(0, to - point - 1);
+    if (first < 0) {
+      return numeric(0, 0, scale);
+    }
+    int weight = weight(first, point);
+    return numeric(weight - weight(last, point) + 1, weight, scale);
+  }
+
+  /** The power of 10,000 that a digit belongs to. */
+  private static int weight(int digit, int point) {
+    return Math.floorDiv(digit < point ? point - digit - 1 : point - digit, 4);
+  }
+
+  /** Weight and scale share two bytes if they are small; two bytes hold a group of four digits. */
+  private static long numeric(int groups, int weight, int scale) {
+    boolean isSmall = weight >= -64 && weight < 64 && scale < 64;
     return LENGTH_BYTES + (isSmall ? 2 : 4) + 2L * groups;
   }
 
@@ -143,39 +167,40 @@ public final class DatumSizes {
   }
 
   /** A scalar is kept as an array of one element. */
-  private static long jsonb(JsonValue value) {
-    boolean isContainer =
-        value instanceof JsonValue.JsonArray || value instanceof JsonValue.JsonObject;
-    return after(LENGTH_BYTES, isContainer ? value : new JsonValue.JsonArray(List.of(value)));
+  private static long jsonb(BytesVector value, int row) {
+    var cursor = new JsonCursor();
+    cursor.resetCanonical(value, row);
+    boolean isContainer = cursor.isArray() || cursor.isObject();
+    return after(LENGTH_BYTES + (isContainer ? 0 : 2L * Integer.BYTES), cursor);
   }
 
-  private static long after(long end, JsonValue value) {
-    return switch (value) {
-      case JsonValue.JsonNull _, JsonValue.JsonBoolean _ -> end;
-      case JsonValue.JsonString(String text) -> end + bytes(text);
-      case JsonValue.JsonNumber(var number) -> {
-        var binary = new ByteSink(32);
-        Vector vector = Vector.allocate(BuiltinTypes.NUMERIC.kind(), 1);
-        byte[] text = number.toString().getBytes(StandardCharsets.UTF_8);
-        BuiltinTypes.NUMERIC
-            .codec()
-            .parseText(text, 0, text.length, Typmods.NONE, FormatSettings.DEFAULT, vector, 0);
-        BuiltinTypes.NUMERIC.codec().formatBinary(vector, 0, binary);
-        yield aligned(end, 4) + numeric(binary);
-      }
-      case JsonValue.JsonArray(var elements) -> container(end, List.of(), elements);
-      case JsonValue.JsonObject(var members) -> container(end, members.keySet(), members.values());
-    };
+  private static long after(long end, JsonCursor value) {
+    if (value.isString()) {
+      return end + (value.hasEscapes() ? bytes(value.text()) : value.end() - value.start() - 2);
+    } else if (value.isNumber()) {
+      return aligned(end, 4) + numeric(value.data(), value.start(), value.end());
+    }
+    return value.isArray() || value.isObject() ? container(end, value) : end;
   }
 
   /** Four bytes for the count and for each key and value, then the keys, then the values. */
-  private static long container(long start, Collection<String> keys, Collection<JsonValue> values) {
-    long end = aligned(start, 4) + 4L * (1 + keys.size() + values.size());
-    end += keys.stream().mapToLong(DatumSizes::bytes).sum();
-    for (JsonValue each : values) {
-      end = after(end, each);
+  private static long container(long start, JsonCursor whole) {
+    long end = aligned(start, 4) + Integer.BYTES;
+    var part = new JsonCursor();
+    part.reset(whole);
+    for (boolean isThere = part.enter(); isThere; isThere = part.next()) {
+      end += Integer.BYTES + (whole.isObject() ? Integer.BYTES + keyBytes(part) : 0);
+    }
+    part.reset(whole);
+    for (boolean isThere = part.enter(); isThere; isThere = part.next()) {
+      end = after(end, part);
     }
     return end;
+  }
+
+  private static long keyBytes(JsonCursor member) {
+    boolean isPlain = JsonWriter.isPlain(member.data(), member.keyStart(), member.keyEnd());
+    return isPlain ? member.keyEnd() - member.keyStart() : bytes(member.key());
   }
 
   private static long bytes(String text) {

@@ -43,10 +43,9 @@ final class CountMinSketch implements Summary<CountMinSketch> {
       throw Errors.invalidParameter(
           "a count-min sketch can have at most " + COUNTERS_MAX + " counters");
     }
+    int count = (int) (width * depth);
     return new CountMinSketch(
-        (int) width,
-        HeapGuard.allocate(
-            (long) (width * depth) * Long.BYTES, () -> new long[(int) (width * depth)]));
+        (int) width, HeapGuard.allocate((long) Long.BYTES * count, () -> new long[count]));
   }
 
   static void declare(FunctionList list) {
