@@ -46,7 +46,8 @@ final class IndexBuilding {
         new IndexWork(
             check,
             rowsDone,
-            new Crew(scheduler.compute(), () -> Math.max(1, sorters / working.get())));
+            new Crew(scheduler.compute(), () -> Math.max(1, sorters / working.get())),
+            /* isOptional= */ false);
   }
 
   private static int heapThreads() {

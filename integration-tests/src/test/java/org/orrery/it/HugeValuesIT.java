@@ -33,7 +33,7 @@ class HugeValuesIT {
   void createExtensions() throws SQLException {
     try (Connection connection = DriverManager.getConnection(server.url());
         Statement statement = connection.createStatement()) {
-      for (String name : List.of("citext", "ltree", "intarray", "pgcrypto")) {
+      for (String name : List.of("citext", "ltree", "intarray", "pgcrypto", "hstore", "pg_trgm")) {
         statement.execute("CREATE EXTENSION " + name);
       }
     }
@@ -67,6 +67,32 @@ class HugeValuesIT {
       }
     }
     assertThat(server.isAlive()).as(server.lastLog()).isTrue();
+  }
+
+  @Test
+  void aValueWithVeryManyTermsIsSealedAndFound() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(server.url());
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          CREATE TABLE documents (id int, body text);
+          CREATE INDEX ON documents USING gin (body gin_trgm_ops);
+          INSERT INTO documents VALUES (1, repeat('few words ', 1600000))\
+          """);
+      statement.execute("CHECKPOINT");
+      // Nearly all of its trigrams differ, so the heap has no room for its part of the index.
+      statement.execute(
+          """
+          INSERT INTO documents SELECT 2, string_agg(chr(20000 + abs(hashint4(g) % 9000)), '')
+          FROM generate_series(1, 3000000) g\
+          """);
+      statement.execute("INSERT INTO documents VALUES (3, 'other words')");
+      statement.execute("CHECKPOINT");
+
+      assertThat(RowSet.of(connection, "SELECT id FROM documents WHERE body LIKE '%words%'").rows())
+          .containsExactlyInAnyOrder(List.of("1"), List.of("3"));
+      assertThat(server.lastLog()).contains("index.left_out");
+    }
   }
 
   @Test

@@ -41,6 +41,11 @@ DO $$ DECLARE a text := repeat('"', :n); BEGIN LOOP a := to_json(a); END LOOP; E
 DO $$ DECLARE a text := repeat('"', :n); BEGIN LOOP a := quote_ident(a); END LOOP; END $$;
 DO $$ DECLARE a path := repeat('1,2,', :n / 400) || '1,2'; BEGIN a := popen(a); LOOP a := a + a; END LOOP; END $$;
 DO $$ BEGIN EXECUTE 'SELECT ' || repeat('ab ', :n / 3); END $$;
+SELECT a IS NULL FROM json_to_record(('{"a": [' || repeat('1,', :n / 2) || '1]}')::json) x (a int[]);
+SELECT string_agg(g || '=>1', ',')::hstore IS NULL FROM generate_series(1, :n / 10) g;
+SELECT array_to_tsvector(array_agg(to_hex(g))) IS NULL FROM generate_series(1, :n / 8) g;
+SELECT count(*) FROM generate_series(1, 10000) g WHERE g::text LIKE ANY (ARRAY(SELECT h || '%' FROM generate_series(1, :n / 10) h));
+DO $$ DECLARE a numeric[] := array_fill(1.5, ARRAY[:n / 8]); BEGIN a[2:3] := '{1,2}'; END $$;
 
 SELECT histogram(1, 0, 1, 5 * :n) IS NULL;
 SELECT count(x) FROM (SELECT histogram(1, 0, 1, :n / 10) x FROM generate_series(1, 2000) g GROUP BY g) y;

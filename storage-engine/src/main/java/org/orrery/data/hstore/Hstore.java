@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -106,7 +107,8 @@ public record Hstore(TreeMap<String, @Nullable String> pairs) {
     Hstore parse() {
       var result = new Hstore();
       skipBlanks();
-      while (at < text.length()) {
+      for (int count = 1; at < text.length(); count++) {
+        HeapGuard.listed(count);
         String key = word(true);
         skipBlanks();
         if (!text.startsWith("=>", at)) {

@@ -9,7 +9,7 @@ import org.orrery.data.form.Ascii;
 /** Addresses of IPv4 and IPv6 as text. */
 public final class InetText {
 
-  private static final int GROUPS_MAX = 8;
+  private static final int V6_GROUPS = 8;
 
   private static final int V6_GROUPS = 8;
 
@@ -111,7 +111,7 @@ public final class InetText {
   /** Reads groups between colons, the last maybe an IPv4 address; the bytes read, or -1. */
   private static int groups(String text, byte[] target, int from) {
     int at = from;
-    String[] parts = text.split(":", GROUPS_MAX + 1);
+    String[] parts = text.split(":", V6_GROUPS + 1);
     for (int i = 0; i < parts.length; i++) {
       if (i == parts.length - 1 && parts[i].indexOf('.') >= 0) {
         byte[] v4 = new byte[4];

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.search.Lexeme.Position;
@@ -56,10 +57,12 @@ public final class TsVector {
         (a, b) -> a.at() != b.at() ? a.at() - b.at() : b.weight() - a.weight();
 
     private final Map<String, List<Position>> words = new HashMap<>();
+    private int addedCount;
 
     /** Adds a word; of the same place with several weights the highest counts. */
     public Builder add(String word, Collection<Position> positions) {
       words.computeIfAbsent(word, _ -> new ArrayList<>(positions.size())).addAll(positions);
+      HeapGuard.listed(++addedCount);
       return this;
     }
 

@@ -1,12 +1,19 @@
 package org.orrery.data.term;
 
 import java.util.Arrays;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * Terms of rows, or where their values begin and end, with the numbers of the rows. Grows as
  * needed; one thread.
  */
 public final class TermList {
+
+  /** Callers keep the list short, but only between rows. */
+  private static final int LONG_ROW_TERMS = 1 << 16;
+
+  /** A term here, and while the list is sorted. */
+  private static final long TERM_BYTES = 64;
 
   private final boolean hasEnds;
   private long[] firsts = new long[64];
@@ -36,16 +43,29 @@ public final class TermList {
   /** Adds where the row's value begins and ends. */
   void add(long first, long last) {
     if (count == rows.length) {
-      int room = 2 * count;
-      firsts = Arrays.copyOf(firsts, room);
-      rows = Arrays.copyOf(rows, room);
-      lasts = hasEnds ? Arrays.copyOf(lasts, room) : lasts;
+      makeRoom();
     }
     firsts[count] = first;
     if (hasEnds) {
       lasts[count] = last;
     }
     rows[count++] = row;
+  }
+
+  /** A long text repeats few trigrams very often, so dropping these may be enough. */
+  private void makeRoom() {
+    if (count - rowStart >= LONG_ROW_TERMS) {
+      end();
+    }
+    if (count > rows.length / 2) {
+      int room = 2 * rows.length;
+      if (count - rowStart >= LONG_ROW_TERMS) {
+        HeapGuard.require(TERM_BYTES * room);
+      }
+      firsts = Arrays.copyOf(firsts, room);
+      rows = Arrays.copyOf(rows, room);
+      lasts = hasEnds ? Arrays.copyOf(lasts, room) : lasts;
+    }
   }
 
   /** Whether the row has no terms so far. */

@@ -3,6 +3,7 @@ package org.orrery.data.term;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * What an operator asks of an index: all rows that satisfy the operator are found by it, and others
@@ -75,6 +76,7 @@ public sealed interface TermQuery {
 
   /** The queries for some terms. */
   static List<TermQuery> queries(TermList terms) {
+    HeapGuard.requireObjects(terms.count());
     var queries = new ArrayList<TermQuery>();
     for (int i = 0; i < terms.count(); i++) {
       queries.add(of(terms.firsts()[i]));

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * Terms of texts: the groups of three characters in their words, which begin with two blanks and
@@ -31,7 +32,9 @@ final class Trigrams {
   private Trigrams() {}
 
   static void read(byte[] data, int offset, int length, TermList target) {
-    String text = new String(data, offset, length, StandardCharsets.UTF_8);
+    String text =
+        HeapGuard.allocate(
+            2L * length, () -> new String(data, offset, length, StandardCharsets.UTF_8));
     addWords(text, true, true, target);
   }
 

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.eval;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -32,6 +33,7 @@ final class PatternTests implements QuantifiedEvaluator.ArrayTest {
   /** The test by an array; null for other operators, and for arrays that do not suit. */
   static @Nullable PatternTests of(
       EvaluationContext context, FunctionDef operator, ArrayValue array, boolean isAll) {
+    HeapGuard.requireObjects(2L * array.count());
     LikePatterns patterns =
         LikePatterns.isLike(operator, isAll)
             ? LikePatterns.of(context, (BytesVector) array.elements(), array.count())

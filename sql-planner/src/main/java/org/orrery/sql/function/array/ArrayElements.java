@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
@@ -60,6 +61,7 @@ public final class ArrayElements {
     var objects = new ArrayList<@Nullable Object>(count);
     for (int i = 0; i < count; i++) {
       objects.add(array.elements().get(i));
+      HeapGuard.listed(i + 1);
     }
     return objects;
   }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -187,6 +188,7 @@ final class JsonReader {
           Vector value = Vector.allocate(element.kind(), 1);
           JsonReader.this.read(part, element, typmod, value, 0, key);
           values.add(value);
+          HeapGuard.listed(values.size());
         } else {
           dimension(part, depth + 1);
         }

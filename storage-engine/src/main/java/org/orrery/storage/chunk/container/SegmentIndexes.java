@@ -387,11 +387,23 @@ public final class SegmentIndexes {
     try {
       for (List<Integer> columns : wanted(rows, schema)) {
         if (by(columns) == null) {
-          installed(columns, write(rows, schema, columns, work));
+          build(rows, schema, columns, work);
         }
       }
     } finally {
       building.unlock();
+    }
+  }
+
+  /** One huge value must not keep its rows from being sealed, or others from being merged. */
+  private void build(SealedRows rows, TableSchema schema, List<Integer> columns, IndexWork work) {
+    try {
+      installed(columns, write(rows, schema, columns, work));
+    } catch (OrreryException e) {
+      if (!work.isOptional() || e.state() != SqlState.OUT_OF_MEMORY) {
+        throw e;
+      }
+      LOG.warn("index.left_out file={} reason=\"{}\"", path(columns), e.message());
     }
   }
 

@@ -130,7 +130,8 @@ class SegmentIndexTest {
         .containsExactly(50_000L, 550_000L, 1_050_000L);
 
     byte[] ofOneThread = store.content(index());
-    var shared = new IndexWork(() -> {}, _ -> {}, new Crew(ForkJoinPool.commonPool(), () -> 3));
+    var shared =
+        new IndexWork(() -> {}, _ -> {}, new Crew(ForkJoinPool.commonPool(), () -> 3), false);
     shard.chunk.indexRenewals(shard.chunk.schema(), shared).forEach(Runnable::run);
 
     assertThat(Arrays.mismatch(store.content(index()), ofOneThread)).isEqualTo(-1);
@@ -345,7 +346,8 @@ class SegmentIndexTest {
           }
         };
     List<Runnable> jobs =
-        shard.chunk.indexBuilds(shard.chunk.schema(), new IndexWork(third, _ -> {}, Crew.NONE));
+        shard.chunk.indexBuilds(
+            shard.chunk.schema(), new IndexWork(third, _ -> {}, Crew.NONE, false));
 
     assertThatThrownBy(() -> jobs.forEach(Runnable::run)).hasMessage("cancelled");
     assertThat(store.list(ShardDouble.SEGMENTS)).isEqualTo(before);
