@@ -11,8 +11,6 @@ public final class InetText {
 
   private static final int V6_GROUPS = 8;
 
-  private static final int V6_GROUPS = 8;
-
   private static final Pattern HEX = Pattern.compile("0[xX]\\p{XDigit}{1,8}");
 
   private InetText() {}
