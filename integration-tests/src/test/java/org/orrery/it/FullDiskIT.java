@@ -156,6 +156,8 @@ class FullDiskIT {
               PSQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("53100"));
       assertThat(count(statement)).isEqualTo((long) LOADS_TO_DROP * ROWS_A_LOAD);
       statement.execute("DELETE FROM loads WHERE load = 0");
+      // A block that writes also reserves numbers of transactions.
+      statement.execute("BEGIN; DELETE FROM loads WHERE load = 1; COMMIT");
       statement.execute("TRUNCATE loads");
       awaitThat(
           () -> Commands.bytesBelow(mounted.resolve("data").resolve("segments")) < bytes / 2,

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +125,25 @@ class WatchingIT {
     wire(worker).cancelQuery();
     assertThat(command.join().error()).containsValue("57014");
     awaitOfWorker("pid FROM pg_stat_progress_" + view, "");
+  }
+
+  @Test
+  void aWriterOfSingleRowsIsSeenToWaitForItsCommit() throws SQLException {
+    String sql = "SELECT %s WHERE pid = %d".formatted(WAIT, wire(worker).getBackendPID());
+    var isSeen = new AtomicBoolean();
+    CompletableFuture<Boolean> writer =
+        Meanwhile.ask(
+            () -> {
+              while (!isSeen.get()) {
+                run(worker, "INSERT INTO loaded VALUES (1)");
+              }
+              return true;
+            });
+
+    while (!isSeen.get() && !writer.isDone()) {
+      isSeen.set(ask(watcher, sql).equals("IO|WALSync"));
+    }
+    assertThat(writer.join()).isTrue();
   }
 
   @Test

@@ -238,7 +238,7 @@ public final class SessionTransaction {
 
   /** Whether it waits until its writes are durable. Any thread. */
   public boolean isCommitting() {
-    return isCommitting && numbers().id() != 0;
+    return isCommitting && (numbers().id() != 0 || ownCounters.hasWritten());
   }
 
   /** Gives a block that has written a number, as writing to a hypertable alone does not. */
