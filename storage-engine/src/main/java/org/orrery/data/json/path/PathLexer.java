@@ -22,6 +22,7 @@ final class PathLexer {
 
   private final String source;
   private int at;
+  private int tokenCount;
   private Token token = Token.END;
   private String text = "";
 
@@ -29,7 +30,6 @@ final class PathLexer {
   private String shown = "";
 
   PathLexer(String source) {
-    HeapGuard.requireObjects(source.length());
     this.source = source;
   }
 
@@ -43,6 +43,7 @@ final class PathLexer {
   }
 
   void next() {
+    HeapGuard.listed(++tokenCount);
     skipBlanks();
     if (at == source.length()) {
       set(Token.END, "", "");
