@@ -20,6 +20,8 @@ final class PathLexer {
 
   private static final String SPECIAL = "?%$.[]{}()|&!=<>@#,*:-+/\\\"";
 
+  private static final int TOKENS_A_LOOK = 1 << 14;
+
   private final String source;
   private int at;
   private int tokenCount;
@@ -43,7 +45,10 @@ final class PathLexer {
   }
 
   void next() {
-    HeapGuard.listed(++tokenCount);
+    if (++tokenCount % TOKENS_A_LOOK == 0) {
+      // Room for the text that is made of the tree, too.
+      HeapGuard.requireObjects(tokenCount);
+    }
     skipBlanks();
     if (at == source.length()) {
       set(Token.END, "", "");
