@@ -89,9 +89,18 @@ class HugeValuesIT {
       statement.execute("INSERT INTO documents VALUES (3, 'other words')");
       statement.execute("CHECKPOINT");
 
+      assertWordsAreFound();
+      assertThat(server.lastLog()).contains("index.left_out");
+    }
+    server.kill();
+    server.start();
+    assertWordsAreFound();
+  }
+
+  private void assertWordsAreFound() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(server.url())) {
       assertThat(RowSet.of(connection, "SELECT id FROM documents WHERE body LIKE '%words%'").rows())
           .containsExactlyInAnyOrder(List.of("1"), List.of("3"));
-      assertThat(server.lastLog()).contains("index.left_out");
     }
   }
 

@@ -1,5 +1,6 @@
 package org.orrery.data;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -57,5 +58,31 @@ public final class ByteArrays {
       return Arrays.copyOfRange(array, offset, offset + length);
     }
     return HeapGuard.allocate(length, () -> Arrays.copyOfRange(array, offset, offset + length));
+  }
+
+  /**
+   * Some bytes of UTF-8, decoded.
+   *
+   * @throws OrreryException {@code 53200} when the heap has no room for the string
+   */
+  public static String string(byte[] utf8, int offset, int length) {
+    requireConversion(length);
+    return new String(utf8, offset, length, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * A string as UTF-8.
+   *
+   * @throws OrreryException {@code 53200} when the heap has no room for the bytes
+   */
+  public static byte[] utf8(String text) {
+    requireConversion(text.length());
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void requireConversion(int length) {
+    if (length >= HeapGuard.REQUEST_BYTES_MIN) {
+      HeapGuard.require(2L * length);
+    }
   }
 }

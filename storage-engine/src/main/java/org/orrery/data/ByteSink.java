@@ -3,9 +3,7 @@ package org.orrery.data;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
-import org.orrery.base.limit.HeapGuard;
 
 /** A growing array of bytes; multi-byte numbers are big-endian, as on PostgreSQL's wire. */
 public final class ByteSink {
@@ -123,10 +121,7 @@ public final class ByteSink {
   /** Writes a string as UTF-8, without terminator. */
   public void writeString(String value) {
     if (value.length() > SHORT_CHARS_MAX || !writeAscii(value)) {
-      if (value.length() >= HeapGuard.REQUEST_BYTES_MIN) {
-        HeapGuard.require(2L * value.length());
-      }
-      byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+      byte[] utf8 = ByteArrays.utf8(value);
       writeBytes(utf8, 0, utf8.length);
     }
   }
@@ -220,9 +215,6 @@ public final class ByteSink {
   /** The written bytes as UTF-8 text. */
   @Override
   public String toString() {
-    if (length >= HeapGuard.REQUEST_BYTES_MIN) {
-      HeapGuard.require(2L * length);
-    }
-    return new String(bytes, 0, length, StandardCharsets.UTF_8);
+    return ByteArrays.string(bytes, 0, length);
   }
 }

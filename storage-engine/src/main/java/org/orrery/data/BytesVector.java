@@ -231,10 +231,7 @@ public final class BytesVector extends Vector {
 
   /** Sets a value from a string, as UTF-8. */
   public void setString(int row, String value) {
-    byte[] bytes =
-        value.length() < HeapGuard.REQUEST_BYTES_MIN
-            ? value.getBytes(StandardCharsets.UTF_8)
-            : HeapGuard.allocate(2L * value.length(), () -> value.getBytes(StandardCharsets.UTF_8));
+    byte[] bytes = ByteArrays.utf8(value);
     setBytes(row, bytes, 0, bytes.length);
   }
 

@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 import org.orrery.data.number.FloatCodec;
 import org.orrery.data.number.FloatText;
 
@@ -37,7 +37,7 @@ public final class CubeCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    target.set(row, parse(TypeErrors.string(text, offset, length).strip()).bytes());
+    target.set(row, parse(ByteArrays.string(text, offset, length).strip()).bytes());
   }
 
   private static Cube parse(String text) {

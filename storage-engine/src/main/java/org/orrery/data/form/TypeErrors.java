@@ -1,9 +1,8 @@
 package org.orrery.data.form;
 
-import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteArrays;
 
 /** The errors that several codecs share, in PostgreSQL's words. */
 public final class TypeErrors {
@@ -11,7 +10,7 @@ public final class TypeErrors {
   private TypeErrors() {}
 
   public static OrreryException invalidSyntax(String type, byte[] text, int offset, int length) {
-    return invalidSyntax(type, string(text, offset, length));
+    return invalidSyntax(type, ByteArrays.string(text, offset, length));
   }
 
   public static OrreryException invalidSyntax(String type, String text) {
@@ -31,7 +30,7 @@ public final class TypeErrors {
     return OrreryException.of(
         SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
         "value \"%s\" is out of range for type %s",
-        string(text, offset, length),
+        ByteArrays.string(text, offset, length),
         type);
   }
 
@@ -61,12 +60,5 @@ public final class TypeErrors {
   public static OrreryException badBinary() {
     return OrreryException.of(
         SqlState.INVALID_BINARY_REPRESENTATION, "incorrect binary data format");
-  }
-
-  public static String string(byte[] text, int offset, int length) {
-    if (length >= HeapGuard.REQUEST_BYTES_MIN) {
-      HeapGuard.require(2L * length);
-    }
-    return new String(text, offset, length, StandardCharsets.UTF_8);
   }
 }

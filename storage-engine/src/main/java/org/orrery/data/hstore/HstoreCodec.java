@@ -1,11 +1,11 @@
 package org.orrery.data.hstore;
 
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
 /** {@code hstore}: {@link Hstore}. */
 public final class HstoreCodec implements TypeCodec {
@@ -19,7 +19,7 @@ public final class HstoreCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    Hstore.store(Hstore.parse(TypeErrors.string(text, offset, length)), target, row);
+    Hstore.store(Hstore.parse(ByteArrays.string(text, offset, length)), target, row);
   }
 
   @Override

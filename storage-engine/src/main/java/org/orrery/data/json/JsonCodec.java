@@ -1,11 +1,11 @@
 package org.orrery.data.json;
 
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 import org.orrery.data.text.CharacterTypes;
 
 /** json: any valid JSON, kept as it was written. */
@@ -20,7 +20,7 @@ public final class JsonCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    JsonParser.validate(TypeErrors.string(text, offset, length));
+    JsonParser.validate(ByteArrays.string(text, offset, length));
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, text, offset, length);
   }
@@ -34,7 +34,7 @@ public final class JsonCodec implements TypeCodec {
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
     CharacterTypes.checkUtf8(bytes, offset, length);
-    JsonParser.validate(TypeErrors.string(bytes, offset, length));
+    JsonParser.validate(ByteArrays.string(bytes, offset, length));
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, bytes, offset, length);
   }

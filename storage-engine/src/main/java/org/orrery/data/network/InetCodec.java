@@ -4,6 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
@@ -36,7 +37,7 @@ public final class InetCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String written = TypeErrors.string(text, offset, length);
+    String written = ByteArrays.string(text, offset, length);
     InetValue value = InetText.parse(written, isNetwork);
     if (value == null) {
       throw TypeErrors.invalidSyntax(typeName(), written);

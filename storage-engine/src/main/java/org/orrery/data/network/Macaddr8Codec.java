@@ -1,6 +1,7 @@
 package org.orrery.data.network;
 
 import java.util.regex.Pattern;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -30,7 +31,7 @@ public final class Macaddr8Codec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String written = TypeErrors.string(text, offset, length).trim();
+    String written = ByteArrays.string(text, offset, length).trim();
     String digits = SEPARATOR.matcher(written).replaceAll("");
     boolean isRight =
         (digits.length() == 12 || digits.length() == 16) && OCTETS.matcher(written).matches();

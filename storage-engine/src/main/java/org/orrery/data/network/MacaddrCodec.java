@@ -1,6 +1,7 @@
 package org.orrery.data.network;
 
 import java.util.regex.Pattern;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -28,7 +29,7 @@ public final class MacaddrCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String written = TypeErrors.string(text, offset, length).trim();
+    String written = ByteArrays.string(text, offset, length).trim();
     if (!FORMS.matcher(written).matches()) {
       throw TypeErrors.invalidSyntax("macaddr", written);
     }

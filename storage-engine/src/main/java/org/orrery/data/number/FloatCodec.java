@@ -3,6 +3,7 @@ package org.orrery.data.number;
 import java.nio.charset.StandardCharsets;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
@@ -131,7 +132,7 @@ public final class FloatCodec implements TypeCodec {
   }
 
   private double parseSlowly(byte[] text, int start, int end, int offset, int length) {
-    String word = TypeErrors.string(text, start, end - start);
+    String word = ByteArrays.string(text, start, end - start);
     boolean isNegative = word.startsWith("-");
     String unsigned = isNegative || word.startsWith("+") ? word.substring(1) : word;
     double special = special(unsigned);

@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -30,7 +31,7 @@ public final class MoneyCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String given = TypeErrors.string(text, offset, length);
+    String given = ByteArrays.string(text, offset, length);
     Matcher amount = AMOUNT.matcher(given);
     if (!amount.matches()) {
       throw TypeErrors.invalidSyntax("money", given);

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
@@ -81,7 +82,7 @@ public final class NumericText {
       store(wide, typmod, target, row);
       return;
     }
-    Numeric value = parse(TypeErrors.string(text, start, end - start));
+    Numeric value = parse(ByteArrays.string(text, start, end - start));
     if (value == null) {
       throw TypeErrors.invalidSyntax("numeric", text, offset, length);
     }

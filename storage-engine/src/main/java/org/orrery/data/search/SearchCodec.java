@@ -1,11 +1,11 @@
 package org.orrery.data.search;
 
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
 /** tsvector and tsquery. In memory: their binary forms. */
 public enum SearchCodec implements TypeCodec {
@@ -62,7 +62,7 @@ public enum SearchCodec implements TypeCodec {
       Vector target,
       int row) {
     var sink = new ByteSink(length + 16);
-    parse(TypeErrors.string(text, offset, length), sink);
+    parse(ByteArrays.string(text, offset, length), sink);
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, sink);
   }

@@ -1,5 +1,6 @@
 package org.orrery.data.system;
 
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -20,7 +21,7 @@ public final class TidCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String word = TypeErrors.string(text, offset, length).strip();
+    String word = ByteArrays.string(text, offset, length).strip();
     int comma = word.indexOf(',');
     if (!word.startsWith("(") || !word.endsWith(")") || comma < 0) {
       throw TypeErrors.invalidSyntax("tid", text, offset, length);

@@ -1,10 +1,9 @@
 package org.orrery.data.term;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteArrays;
 
 /**
  * Terms of texts: the groups of three characters in their words, which begin with two blanks and
@@ -32,10 +31,7 @@ final class Trigrams {
   private Trigrams() {}
 
   static void read(byte[] data, int offset, int length, TermList target) {
-    String text =
-        HeapGuard.allocate(
-            2L * length, () -> new String(data, offset, length, StandardCharsets.UTF_8));
-    addWords(text, true, true, target);
+    addWords(ByteArrays.string(data, offset, length), true, true, target);
   }
 
   /**

@@ -2,6 +2,7 @@ package org.orrery.data.text;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -25,7 +26,7 @@ public record BitCodec(boolean isVarying) implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    store(digits(TypeErrors.string(text, offset, length)), typmod, target, row);
+    store(digits(ByteArrays.string(text, offset, length)), typmod, target, row);
   }
 
   /** The bits that a text means: after {@code x} hexadecimal digits, else zeros and ones. */

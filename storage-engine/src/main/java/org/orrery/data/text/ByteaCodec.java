@@ -2,13 +2,13 @@ package org.orrery.data.text;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
 /** bytea: {@code \x} with hexadecimal digits, or the older escape form. */
 public final class ByteaCodec implements TypeCodec {
@@ -65,7 +65,7 @@ public final class ByteaCodec implements TypeCodec {
   }
 
   private static String firstCharacter(byte[] text, int at, int end) {
-    return Character.toString(TypeErrors.string(text, at, Math.min(4, end - at)).codePointAt(0));
+    return Character.toString(ByteArrays.string(text, at, Math.min(4, end - at)).codePointAt(0));
   }
 
   private static int parseEscape(byte[] text, int offset, int length, byte[] decoded) {

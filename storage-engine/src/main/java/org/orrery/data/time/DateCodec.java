@@ -2,6 +2,7 @@ package org.orrery.data.time;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -24,7 +25,7 @@ public final class DateCodec implements TypeCodec {
       int row) {
     long days = FastDatetime.date(text, offset, length);
     if (days == FastDatetime.UNUSUAL) {
-      days = parse(TypeErrors.string(text, offset, length), settings);
+      days = parse(ByteArrays.string(text, offset, length), settings);
     }
     target.setNotNull(row);
     ((LongVector) target).setLong(row, days);

@@ -1,5 +1,6 @@
 package org.orrery.data.time;
 
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Interval;
 import org.orrery.data.IntervalVector;
@@ -26,7 +27,7 @@ public final class IntervalCodec implements TypeCodec {
       store(usual, typmod, target, row);
       return;
     }
-    String word = TypeErrors.string(text, offset, length);
+    String word = ByteArrays.string(text, offset, length);
     store(IntervalParser.parse(word, typmod, settings.intervalStyle()), typmod, target, row);
   }
 

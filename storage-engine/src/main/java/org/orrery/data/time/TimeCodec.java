@@ -1,5 +1,6 @@
 package org.orrery.data.time;
 
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -22,7 +23,7 @@ public final class TimeCodec implements TypeCodec {
       int row) {
     long micros = FastDatetime.time(text, offset, length);
     if (micros == FastDatetime.UNUSUAL) {
-      String word = TypeErrors.string(text, offset, length);
+      String word = ByteArrays.string(text, offset, length);
       var fields = DatetimeParser.parse("time", word, settings, true);
       if (fields.special != DatetimeFields.Special.NONE) {
         throw TypeErrors.invalidDatetime("time", word);

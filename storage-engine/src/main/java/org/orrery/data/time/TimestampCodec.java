@@ -2,6 +2,7 @@ package org.orrery.data.time;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -37,7 +38,7 @@ public final class TimestampCodec implements TypeCodec {
       int row) {
     long micros = FastDatetime.timestamp(text, offset, length, isZoned, settings);
     if (micros == FastDatetime.UNUSUAL) {
-      micros = parse(TypeErrors.string(text, offset, length), settings);
+      micros = parse(ByteArrays.string(text, offset, length), settings);
     }
     target.setNotNull(row);
     ((LongVector) target).setLong(row, TimePrecision.roundTimestamp(micros, typmod));

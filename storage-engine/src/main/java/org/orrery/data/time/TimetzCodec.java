@@ -2,6 +2,7 @@ package org.orrery.data.time;
 
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -29,7 +30,7 @@ public final class TimetzCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String word = TypeErrors.string(text, offset, length);
+    String word = ByteArrays.string(text, offset, length);
     var fields = DatetimeParser.parse(NAME, word, settings, true);
 
     if (fields.special != DatetimeFields.Special.NONE) {

@@ -3,6 +3,7 @@ package org.orrery.data.type;
 import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -30,7 +31,7 @@ final class AclItemCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String item = TypeErrors.string(text, offset, length).strip();
+    String item = ByteArrays.string(text, offset, length).strip();
     int start = startOfGrantee(item);
     int equals = endOfName(item, start, '=');
     if (!item.startsWith("=", equals)) {

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
 /**
  * Reads array literals: optional bounds {@code [l:u]…=}, then nested braces. One object reads one
@@ -120,7 +120,7 @@ final class ArrayParser {
     return OrreryException.of(
             SqlState.INVALID_TEXT_REPRESENTATION,
             "malformed array literal: \"%s\"",
-            TypeErrors.string(text, start, end - start))
+            ByteArrays.string(text, start, end - start))
         .withDetail(detail);
   }
 
@@ -169,7 +169,7 @@ final class ArrayParser {
     while (Ascii.isDigit(peek())) {
       at++;
     }
-    String digits = TypeErrors.string(text, start, at - start);
+    String digits = ByteArrays.string(text, start, at - start);
     if (digits.isEmpty()) {
       throw malformed("\"[\" must introduce explicitly-specified array dimensions.");
     }

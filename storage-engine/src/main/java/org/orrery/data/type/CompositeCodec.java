@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.list.Each;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -40,7 +41,7 @@ final class CompositeCodec implements TypeCodec {
       Vector target,
       int row) {
     List<@Nullable String> fields =
-        new Reader(TypeErrors.string(text, offset, length), attributes.size()).read();
+        new Reader(ByteArrays.string(text, offset, length), attributes.size()).read();
     var values = new ArrayList<Vector>();
     for (int i = 0; i < fields.size(); i++) {
       SqlType.Attribute attribute = attributes.get(i);

@@ -3,12 +3,12 @@ package org.orrery.data.type;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 
 /** Enums: labels as text and on the wire, {@link EnumLabels numbers} in memory. */
 final class EnumCodec implements TypeCodec {
@@ -40,7 +40,7 @@ final class EnumCodec implements TypeCodec {
           SqlState.INVALID_TEXT_REPRESENTATION,
           "invalid input value for enum %s: \"%s\"",
           typeName,
-          TypeErrors.string(text, offset, length));
+          ByteArrays.string(text, offset, length));
     }
     target.setNotNull(row);
     ((LongVector) target).setLong(row, labels.number(index));

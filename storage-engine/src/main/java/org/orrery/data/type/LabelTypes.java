@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.PhysicalKind;
@@ -67,7 +68,7 @@ public final class LabelTypes {
         int row) {
       target.set(
           row,
-          normal.apply(TypeErrors.string(text, offset, length)).getBytes(StandardCharsets.UTF_8));
+          normal.apply(ByteArrays.string(text, offset, length)).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

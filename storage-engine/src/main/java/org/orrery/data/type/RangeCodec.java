@@ -10,13 +10,13 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
 
 /** Ranges such as {@code [1,10)} and multiranges such as <code>{[1,3),[5,6)}</code>. */
@@ -48,7 +48,7 @@ final class RangeCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    var reader = new Reader(TypeErrors.string(text, offset, length), settings);
+    var reader = new Reader(ByteArrays.string(text, offset, length), settings);
     store(isMulti ? reader.ranges() : List.of(reader.only()), target, row);
   }
 

@@ -3,6 +3,7 @@ package org.orrery.data.type;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -57,7 +58,7 @@ final class RegCodec implements TypeCodec {
       FormatSettings settings,
       Vector vector,
       int row) {
-    String name = TypeErrors.string(text, offset, length);
+    String name = ByteArrays.string(text, offset, length);
     HeapGuard.requireObjects(length);
     long value = name.equals("-") ? 0 : number(name);
     if (value < 0) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
@@ -72,7 +73,7 @@ final class SummaryCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String given = TypeErrors.string(text, offset, length);
+    String given = ByteArrays.string(text, offset, length);
     var values = new ArrayList<String>();
     Matcher matcher = VALUE.matcher(given);
     while (matcher.find()) {

@@ -3,6 +3,7 @@ package org.orrery.data.type;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
@@ -36,7 +37,7 @@ final class TimeWeightCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    String given = TypeErrors.string(text, offset, length);
+    String given = ByteArrays.string(text, offset, length);
     Matcher parts = TEXT.matcher(given);
     if (!parts.matches()) {
       throw TypeErrors.invalidSyntax("timeweightsummary", given);

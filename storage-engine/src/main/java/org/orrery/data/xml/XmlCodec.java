@@ -1,12 +1,12 @@
 package org.orrery.data.xml;
 
 import java.nio.charset.StandardCharsets;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
-import org.orrery.data.form.TypeErrors;
 import org.orrery.data.text.CharacterTypes;
 
 /** xml: any content of an element, kept as it was written. */
@@ -21,7 +21,7 @@ public final class XmlCodec implements TypeCodec {
       FormatSettings settings,
       Vector target,
       int row) {
-    XmlText.validate(TypeErrors.string(text, offset, length), settings.xml().isDocument());
+    XmlText.validate(ByteArrays.string(text, offset, length), settings.xml().isDocument());
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, text, offset, length);
   }
@@ -37,7 +37,7 @@ public final class XmlCodec implements TypeCodec {
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
     CharacterTypes.checkUtf8(bytes, offset, length);
-    XmlText.validate(TypeErrors.string(bytes, offset, length), false);
+    XmlText.validate(ByteArrays.string(bytes, offset, length), false);
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, bytes, offset, length);
   }

@@ -4,13 +4,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
-import org.orrery.data.form.TypeErrors;
 import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.json.JsonWriter;
 import org.orrery.data.json.JsonbText;
@@ -127,7 +127,7 @@ final class JsonPrinter {
       sink.writeByte('"');
       return;
     }
-    var text = TypeErrors.string(sink.array(), start, sink.length() - start);
+    var text = ByteArrays.string(sink.array(), start, sink.length() - start);
     sink.truncate(start - 1);
     JsonWriter.writeString(text, sink);
   }

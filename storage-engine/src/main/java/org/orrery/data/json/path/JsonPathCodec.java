@@ -1,6 +1,7 @@
 package org.orrery.data.json.path;
 
 import org.orrery.base.error.OrreryException;
+import org.orrery.data.ByteArrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -25,7 +26,7 @@ public final class JsonPathCodec implements TypeCodec {
       int row) {
     target.setNotNull(row);
     ((BytesVector) target)
-        .setString(row, JsonPath.parse(TypeErrors.string(text, offset, length)).toString());
+        .setString(row, JsonPath.parse(ByteArrays.string(text, offset, length)).toString());
   }
 
   @Override

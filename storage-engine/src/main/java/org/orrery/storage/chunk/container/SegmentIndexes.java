@@ -49,6 +49,9 @@ public final class SegmentIndexes {
 
   public static final String SUFFIX = ".oidx";
 
+  /** The heap may be short for a moment, or too small for good. */
+  private static final int ATTEMPTS = 3;
+
   private final SegmentFiles files;
   private final SegmentFile segment;
   private final Map<List<Integer>, Optional<SegmentIndex>> known = new ConcurrentHashMap<>();
@@ -56,6 +59,9 @@ public final class SegmentIndexes {
   private final FirstRowsWithin.Kept firstRowsWithin = new FirstRowsWithin.Kept();
   private final DeletedStretches stretches = new DeletedStretches();
   private final Map<List<Integer>, KeySieve> sieves = new ConcurrentHashMap<>();
+
+  /** How often the heap had no room to build an index, by its columns. */
+  private final Map<List<Integer>, Integer> refusals = new ConcurrentHashMap<>();
 
   /** Held while damage is looked after: the readers of one query meet it side by side. */
   private final ReentrantLock mending = new ReentrantLock();
@@ -397,12 +403,16 @@ public final class SegmentIndexes {
 
   /** One huge value must not keep its rows from being sealed, or others from being merged. */
   private void build(SealedRows rows, TableSchema schema, List<Integer> columns, IndexWork work) {
+    if (work.isOptional() && refusals.getOrDefault(columns, 0) >= ATTEMPTS) {
+      return;
+    }
     try {
       installed(columns, write(rows, schema, columns, work));
     } catch (OrreryException e) {
       if (!work.isOptional() || e.state() != SqlState.OUT_OF_MEMORY) {
         throw e;
       }
+      refusals.merge(columns, 1, Integer::sum);
       LOG.warn("index.left_out file={} reason=\"{}\"", path(columns), e.message());
     }
   }
