@@ -1,6 +1,7 @@
 package org.orrery.sql.function;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
 
 /**
@@ -46,12 +47,16 @@ public interface Accumulator {
   }
 
   /**
-   * Adds states of another accumulator of the same call.
+   * Adds states of another accumulator of the same call. Never asked of an aggregate that
+   * {@linkplain AggregateFunction#keepsOrder keeps order}, has an {@link AggregateFunction#exact}
+   * form, or is one for {@link AggregateFunction#moving} frames only.
    *
    * @param sources the groups of {@code other} whose states are added, and not used afterwards
    * @param groups for each group of {@code other}, the group here
    */
-  void merge(Accumulator other, int[] sources, int[] groups);
+  default void merge(Accumulator other, int[] sources, int[] groups) {
+    throw Invariant.broken("the states of this aggregate are not merged");
+  }
 
   /** Writes the results of {@code count} groups from {@code firstGroup} on to rows from 0 on. */
   void results(int firstGroup, int count, Vector target);

@@ -3,7 +3,6 @@ package org.orrery.sql.routine;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.PhysicalKind;
@@ -204,11 +203,6 @@ final class RoutineAccumulator implements RowAccumulator {
       case GrowingArray growing -> growing.retainedBytes();
       case null, default -> 0;
     };
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    throw Invariant.broken("states of users' aggregates are not merged");
   }
 
   @Override

@@ -49,7 +49,6 @@ class AggregatesTest {
         "bit_or(int4)|1 4 8|13",
         "count(any)|1 \\N 3|2",
         "sum(int4)|\\N \\N|\\N",
-        "array_agg(anynonarray)|1 \\N 3|{1,NULL,3}",
       })
   void aggregatesAnswerAsPostgresql(String signature, String values, String expected) {
     FunctionDef function = Evaluation.function(signature);
@@ -116,15 +115,9 @@ class AggregatesTest {
     var aggregate = (FunctionDef.Implementation.Aggregate) function.implementation();
     Accumulator accumulator =
         Objects.requireNonNullElse(aggregate.function().exact(), aggregate.function())
-            .accumulator(CONTEXT, List.of(type), resultType(function));
+            .accumulator(CONTEXT, List.of(type), function.returnType());
     accumulator.ensureGroups(2);
     return accumulator;
-  }
-
-  private static SqlType resultType(FunctionDef function) {
-    return function.returnType().name().equals("anyarray")
-        ? Evaluation.type("_int4")
-        : function.returnType();
   }
 
   private static Vector vector(SqlType type, List<String> rows) {
@@ -144,7 +137,7 @@ class AggregatesTest {
   }
 
   private static String result(FunctionDef function, Accumulator accumulator) {
-    SqlType resultType = resultType(function);
+    SqlType resultType = function.returnType();
     Vector result = Vector.allocate(resultType.kind(), 1);
     accumulator.results(0, 1, result);
     return Evaluation.text(CONTEXT, resultType, result, 0);

@@ -129,15 +129,6 @@ public final class ArrayElementWriter {
     array.putInt(SIZE_AT, Ascii.readInt(array.array(), SIZE_AT) + 1);
   }
 
-  /** Adds the elements of another such array. */
-  public static void appendAll(ByteSink more, ByteSink array) {
-    array.writeBytes(more.array(), ELEMENTS_AT, more.length() - ELEMENTS_AT);
-    array.putInt(
-        FLAGS_AT, Ascii.readInt(array.array(), FLAGS_AT) | Ascii.readInt(more.array(), FLAGS_AT));
-    array.putInt(
-        SIZE_AT, Ascii.readInt(array.array(), SIZE_AT) + Ascii.readInt(more.array(), SIZE_AT));
-  }
-
   private static void write(SqlType stored, Vector value, int row, ByteSink sink) {
     int lengthAt = sink.length();
     sink.writeInt(0);

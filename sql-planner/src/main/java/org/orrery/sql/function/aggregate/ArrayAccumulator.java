@@ -5,7 +5,6 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayElementWriter;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.GroupBuffers;
 import org.orrery.sql.function.RowAccumulator;
 
@@ -28,26 +27,10 @@ final class ArrayAccumulator implements RowAccumulator {
 
   @Override
   public void addRow(Vector[] arguments, int row, int group) {
-    ByteSink array = array(group);
+    ByteSink known = arrays.of(group);
+    ByteSink array = known == null ? ArrayElementWriter.begin(elementType) : known;
     ArrayElementWriter.append(elementType, arguments[0], row, array);
     arrays.keep(group, array);
-  }
-
-  private ByteSink array(int group) {
-    ByteSink array = arrays.of(group);
-    return array == null ? ArrayElementWriter.begin(elementType) : array;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    for (int i : sources) {
-      ByteSink more = ((ArrayAccumulator) other).arrays.of(i);
-      if (more != null) {
-        ByteSink array = array(groups[i]);
-        ArrayElementWriter.appendAll(more, array);
-        arrays.keep(groups[i], array);
-      }
-    }
   }
 
   @Override

@@ -62,12 +62,6 @@ public final class ArraysState implements State {
   }
 
   @Override
-  public void merge(State other) {
-    ((ArraysState) other).arrays.forEach(this::add);
-    retained += other.retainedBytes();
-  }
-
-  @Override
   public void result(Vector target, int row) {
     if (arrays.isEmpty()) {
       target.setNull(row);

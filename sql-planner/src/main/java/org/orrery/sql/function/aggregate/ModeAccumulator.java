@@ -64,11 +64,6 @@ final class ModeAccumulator implements RowAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    throw Invariant.broken("sorted rows are not aggregated in parts");
-  }
-
-  @Override
   public void results(int firstGroup, int groupCount, Vector target) {
     for (int row = 0; row < groupCount; row++) {
       target.set(row, modes[firstGroup + row]);

@@ -3,7 +3,6 @@ package org.orrery.sql.function.aggregate;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.Vector;
@@ -114,11 +113,6 @@ final class MovingNumericSum extends ColumnAccumulator implements RunningAccumul
       scale--;
     }
     return scale;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    throw Invariant.broken("a merge of moving frames");
   }
 
   @Override

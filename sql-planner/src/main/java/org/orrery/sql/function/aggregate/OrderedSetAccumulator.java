@@ -76,11 +76,6 @@ final class OrderedSetAccumulator implements RowAccumulator, RankAccumulator {
   }
 
   @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    throw Invariant.broken("sorted rows are not aggregated in parts");
-  }
-
-  @Override
   public void results(int firstGroup, int count, Vector target) {
     for (int row = 0; row < count; row++) {
       target.set(row, results[firstGroup + row]);

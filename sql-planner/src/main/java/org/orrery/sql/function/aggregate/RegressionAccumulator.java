@@ -2,11 +2,9 @@ package org.orrery.sql.function.aggregate;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
-import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.aggregate.CentralSums.Sum;
 import org.orrery.sql.function.kernel.Errors;
 
@@ -172,11 +170,6 @@ final class RegressionAccumulator extends ColumnAccumulator {
         states[at + sum] = Double.NaN;
       }
     }
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    throw Invariant.broken("regressions are merged in their exact form");
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.orrery.sql.function.aggregate;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.error.Invariant;
 import org.orrery.data.Vector;
 import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RowAccumulator;
@@ -16,8 +17,10 @@ final class StateAccumulator implements RowAccumulator {
     /** Takes a row, whose arguments may be NULL. */
     void add(Vector[] arguments, int row);
 
-    /** Takes what another one has taken. */
-    void merge(State other);
+    /** Takes what another one has taken, where {@link Accumulator#merge} is asked. */
+    default void merge(State other) {
+      throw Invariant.broken("the states of this aggregate are not merged");
+    }
 
     /** Writes the result. */
     void result(Vector target, int row);

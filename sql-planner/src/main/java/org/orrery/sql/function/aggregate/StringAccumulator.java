@@ -1,11 +1,9 @@
 package org.orrery.sql.function.aggregate;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
-import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.GroupBuffers;
 
 /**
@@ -15,15 +13,9 @@ final class StringAccumulator extends ColumnAccumulator {
 
   private final GroupBuffers texts = new GroupBuffers();
 
-  /** Bytes of the first value's delimiter, which only a merge behind other values needs. */
-  private byte[][] firstDelimiters = new byte[0][];
-
   @Override
   void grow(int count) {
-    int from = firstDelimiters.length;
     texts.ensureGroups(count);
-    firstDelimiters = Arrays.copyOf(firstDelimiters, count);
-    Arrays.fill(firstDelimiters, from, count, new byte[0]);
   }
 
   @Override
@@ -43,36 +35,14 @@ final class StringAccumulator extends ColumnAccumulator {
   private void addRow(Vector[] arguments, int row, int group) {
     var value = (BytesVector) arguments[0];
     var delimiter = (BytesVector) arguments[1];
-    boolean hasDelimiter = !delimiter.isNull(row);
     ByteSink text = texts.of(group);
     if (text == null) {
       text = new ByteSink(Math.max(16, value.lengths()[row]));
-      firstDelimiters[group] = hasDelimiter ? delimiter.getBytes(row) : new byte[0];
-    } else if (hasDelimiter) {
+    } else if (!delimiter.isNull(row)) {
       delimiter.writeTo(row, text);
     }
     value.writeTo(row, text);
     texts.keep(group, text);
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    var from = (StringAccumulator) other;
-    for (int i : sources) {
-      ByteSink more = from.texts.of(i);
-      if (more == null) {
-        continue;
-      }
-      ByteSink text = texts.of(groups[i]);
-      if (text == null) {
-        text = more;
-        firstDelimiters[groups[i]] = from.firstDelimiters[i];
-      } else {
-        text.writeBytes(from.firstDelimiters[i], 0, from.firstDelimiters[i].length);
-        text.writeBytes(more.array(), 0, more.length());
-      }
-      texts.keep(groups[i], text);
-    }
   }
 
   @Override
@@ -99,6 +69,6 @@ final class StringAccumulator extends ColumnAccumulator {
 
   @Override
   public long retainedBytes() {
-    return 8L * firstDelimiters.length + texts.retainedBytes();
+    return texts.retainedBytes();
   }
 }

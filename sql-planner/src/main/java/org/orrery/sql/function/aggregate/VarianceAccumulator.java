@@ -2,10 +2,8 @@ package org.orrery.sql.function.aggregate;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.Vector;
-import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.RunningAccumulator;
 import org.orrery.sql.function.kernel.Errors;
 
@@ -118,11 +116,6 @@ final class VarianceAccumulator extends ColumnAccumulator implements RunningAccu
     } else if (!Double.isFinite(value)) {
       squares[group] = Double.NaN;
     }
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    throw Invariant.broken("variances are merged in their exact form");
   }
 
   @Override

@@ -26,14 +26,6 @@ final class XmlState implements StateAccumulator.State {
   }
 
   @Override
-  public void merge(StateAccumulator.State other) {
-    StringBuilder more = ((XmlState) other).text;
-    if (more != null) {
-      append(more.toString());
-    }
-  }
-
-  @Override
   public void result(Vector target, int row) {
     if (text == null) {
       target.setNull(row);

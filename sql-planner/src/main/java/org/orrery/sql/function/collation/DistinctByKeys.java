@@ -3,7 +3,6 @@ package org.orrery.sql.function.collation;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.Invariant;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
@@ -66,11 +65,6 @@ record DistinctByKeys(AggregateFunction aggregate) implements AggregateFunction 
       System.arraycopy(given, 0, arguments, 0, arguments.length);
       selection[0] = row;
       target.addToGroup(arguments, selection, 1, group);
-    }
-
-    @Override
-    public void merge(Accumulator other, int[] sources, int[] groups) {
-      throw Invariant.broken("sorted rows are not aggregated in parts");
     }
 
     @Override

@@ -6,7 +6,6 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
-import org.orrery.sql.function.Accumulator;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.GroupBuffers;
 import org.orrery.sql.function.RowAccumulator;
@@ -58,25 +57,6 @@ final class JsonAccumulator implements RowAccumulator {
     }
     printer.write(types.getLast(), arguments[types.size() - 1], row, text);
     texts.keep(group, text);
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] sources, int[] groups) {
-    var from = (JsonAccumulator) other;
-    for (int i : sources) {
-      ByteSink more = from.texts.of(i);
-      if (more == null) {
-        continue;
-      }
-      ByteSink text = texts.of(groups[i]);
-      if (text == null) {
-        text = more;
-      } else {
-        text.writeString(separator);
-        text.writeBytes(more.array(), 0, more.length());
-      }
-      texts.keep(groups[i], text);
-    }
   }
 
   @Override
