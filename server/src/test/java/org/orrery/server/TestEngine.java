@@ -85,7 +85,7 @@ public final class TestEngine implements AutoCloseable {
     contributions.addAll(InternalFunctions.all());
     contributions.addAll(JobFunctions.all());
     BuiltinFunctions functions = BuiltinFunctions.with(contributions);
-    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
+    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""));
     sql =
         new SqlNode(
             storage.tables(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +40,7 @@ class ConfigurationTest {
   private static final Pattern QUOTED = Pattern.compile("`(.*)`");
 
   private static final SettingsRegistry REGISTRY =
-      SettingsRegistry.standard(new ServerFacts("0", "UTC", ""), List.of());
+      SettingsRegistry.standard(new ServerFacts("0", "UTC", ""));
 
   private static Set<String> names(Predicate<Setting> which) {
     return REGISTRY.all().stream()

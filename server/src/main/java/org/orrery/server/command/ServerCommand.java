@@ -22,7 +22,6 @@ import org.orrery.base.seam.system.SystemFileStore;
 import org.orrery.base.seam.system.SystemScheduler;
 import org.orrery.base.setting.ServerFacts;
 import org.orrery.base.setting.ServerSettings;
-import org.orrery.base.setting.Setting;
 import org.orrery.base.setting.SettingSource;
 import org.orrery.base.setting.SettingsRegistry;
 import org.orrery.base.zone.TimeZones;
@@ -296,7 +295,7 @@ public final class ServerCommand implements Callable<Integer> {
       String directory, Map<String, String> commandLine, @Nullable String initialPassword) {
     BuildInfo build = BuildInfo.current();
     var facts = new ServerFacts(build.version(), systemZone(), SocketFile.usualDirectory());
-    SettingsRegistry registry = SettingsRegistry.standard(facts, moduleSettings());
+    SettingsRegistry registry = SettingsRegistry.standard(facts);
     SystemFileStore files = DataDirectory.open(directory);
     AutoCloseable lock = DataDirectory.lock(files, directory);
     try {
@@ -324,11 +323,6 @@ public final class ServerCommand implements Callable<Integer> {
     return isOffset || TimeZones.named(zone.getID()) == null
         ? TimeZones.ofOffset(zone.getRawOffset() / 1_000)
         : zone.getID();
-  }
-
-  /** Parameters that exist beyond PostgreSQL's and TimescaleDB's. */
-  private static List<Setting> moduleSettings() {
-    return List.of();
   }
 
   private Map<String, String> commandLineSettings() {

@@ -51,8 +51,7 @@ class AdmissionTest {
       new NodeSetup(
           files,
           new SharedFiles(List.of(DATA), List.of()),
-          ServerSettings.at(
-              SettingsRegistry.standard(new ServerFacts("2", "UTC", ""), List.of()), Map.of()),
+          ServerSettings.at(SettingsRegistry.standard(new ServerFacts("2", "UTC", "")), Map.of()),
           () -> null,
           () -> null,
           OWN,

@@ -123,7 +123,7 @@ class LeadingTest {
             new SimFileStore(),
             new SharedFiles(List.of(), List.of()),
             ServerSettings.at(
-                SettingsRegistry.standard(new ServerFacts("1", "UTC", ""), List.of()),
+                SettingsRegistry.standard(new ServerFacts("1", "UTC", "")),
                 Map.of(SettingSource.COMMAND_LINE, Map.of(Peers.NODE, name, Peers.PEERS, peers))),
             () -> null,
             () -> null,

@@ -81,8 +81,7 @@ class RelayTest {
     return new NodeSetup(
         new SimFileStore(),
         new SharedFiles(List.of(), List.of()),
-        ServerSettings.at(
-            SettingsRegistry.standard(new ServerFacts("1", "UTC", ""), List.of()), Map.of()),
+        ServerSettings.at(SettingsRegistry.standard(new ServerFacts("1", "UTC", "")), Map.of()),
         () -> null,
         () -> null,
         Version.current("1"),

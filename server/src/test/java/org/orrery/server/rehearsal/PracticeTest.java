@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +26,7 @@ import org.orrery.server.engine.SqlEngine;
 class PracticeTest {
 
   private static ServerConfig config(Path directory) throws IOException {
-    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
+    var registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""));
     var settings =
         ServerSettings.at(
             registry,

@@ -133,7 +133,7 @@ final class PgTrgm {
   private static double setLimit(EvaluationContext context, double limit) {
     context
         .session(SessionSettings.class)
-        .set(SimilarityLimit.WHOLE.setting(), Float.toString((float) limit), false);
+        .set("pg_trgm.similarity_threshold", Float.toString((float) limit), false);
     return limit;
   }
 }

@@ -3,6 +3,7 @@ package org.orrery.sql.node;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.setting.SessionSettings;
 import org.orrery.sql.catalog.AvailableExtension;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.node.portal.Portal;
@@ -55,7 +56,8 @@ final class StatementMeter {
     userOid = session.access().identity().currentOid();
     boolean isWanted =
         catalog.extension(AvailableExtension.PG_STAT_STATEMENTS.sqlName()) != null
-            && catalog.role(userOid) != null;
+            && catalog.role(userOid) != null
+            && !settings().text("pg_stat_statements.track").equals("none");
     if (!isWanted) {
       shape = null;
     } else if (!sql.equals(suspendedSql)) {
@@ -119,8 +121,15 @@ final class StatementMeter {
       case UtilityStatement.Execute execute ->
           statements.has(execute.name()) ? query(statements.get(execute.name()).sql()) : null;
       case PreparableStatement _ -> query(sql);
-      default -> QueryShape.ofCommand(LoggedText.of(bare(sql)));
+      default ->
+          settings().isOn("pg_stat_statements.track_utility")
+              ? QueryShape.ofCommand(LoggedText.of(bare(sql)))
+              : null;
     };
+  }
+
+  private SessionSettings settings() {
+    return session.access().settings();
   }
 
   private QueryShape query(String sql) {

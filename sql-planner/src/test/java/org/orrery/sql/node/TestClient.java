@@ -61,8 +61,7 @@ public final class TestClient implements ResultSink, ClientChannel {
 
   /** A node over tables with functions. */
   public static SqlNode node(FakeStorage tables, BuiltinFunctions functions) {
-    SettingsRegistry registry =
-        SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
+    SettingsRegistry registry = SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""));
     return new SqlNode(
         tables,
         SharedCatalog.open(tables, functions, RoutineRegistry::new, List::of),

@@ -55,7 +55,7 @@ public final class SampleSession implements EvaluationContext, SessionInfo {
   private final SessionSettings settings =
       new SessionSettings(
           ServerSettings.at(
-              SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of()), Map.of()),
+              SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", "")), Map.of()),
           true);
 
   SampleCatalog sample() {

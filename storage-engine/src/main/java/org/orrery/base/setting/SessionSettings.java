@@ -480,7 +480,7 @@ public final class SessionSettings implements SettingView {
 
   /** A fast {@link #find}, which may give null for a made-up name that has no value now. */
   @SuppressWarnings("ReferenceEquality") // versions are told apart by identity
-  public @Nullable SettingValue valueIfSet(String name) {
+  private @Nullable SettingValue valueIfSet(String name) {
     Object serverVersion = server.version();
     if (askedServerVersion != serverVersion) {
       asked.clear();

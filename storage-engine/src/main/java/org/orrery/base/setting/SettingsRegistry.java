@@ -44,11 +44,10 @@ public final class SettingsRegistry {
     return new Builder();
   }
 
-  /** PostgreSQL's and TimescaleDB's settings as this server has them, and the modules' own. */
-  public static SettingsRegistry standard(ServerFacts facts, Collection<Setting> moduleSettings) {
+  /** PostgreSQL's and TimescaleDB's settings as this server has them, and its own. */
+  public static SettingsRegistry standard(ServerFacts facts) {
     Builder builder = builder();
     StandardSettings.declare(builder, facts);
-    moduleSettings.forEach(builder::declare);
     return builder.build();
   }
 

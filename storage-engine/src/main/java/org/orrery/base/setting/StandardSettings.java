@@ -15,8 +15,8 @@ import org.orrery.base.error.Invariant;
 import org.orrery.base.setting.Setting.Flag;
 
 /**
- * Declares the settings that PostgreSQL 15 and TimescaleDB have, from two tables of names, types,
- * limits and defaults, with the differences of this server.
+ * Declares the settings that PostgreSQL 15, its extensions and TimescaleDB have, from tables of
+ * names, types, limits and defaults, with the differences of this server.
  *
  * <p>Clients and dump files set many parameters that mean nothing here (planner switches, vacuum):
  * they are accepted, kept and shown, as PostgreSQL would. The tables say which.
@@ -28,7 +28,7 @@ final class StandardSettings {
   private static final String EXTENSION = "Customized Options";
   private static final String PRESET = "Preset Options";
 
-  /** Columns of the tables; TimescaleDB's has no category. The last column is the effect. */
+  /** Columns of the tables; only PostgreSQL's has a category. The last column is the effect. */
   private static final int CATEGORY_COLUMN = 8;
 
   private static final String WITHOUT_EFFECT = "Accepted for compatibility, without effect.";
@@ -38,6 +38,7 @@ final class StandardSettings {
   static void declare(SettingsRegistry.Builder builder, ServerFacts facts) {
     read(builder, "postgresql.tsv", "", UnaryOperator.identity());
     read(builder, "timescaledb.tsv", EXTENSION, UnaryOperator.identity());
+    read(builder, "extensions.tsv", EXTENSION, UnaryOperator.identity());
     // Settings of other releases, which configurations still have.
     read(builder, "timescaledb_older.tsv", EXTENSION, setting -> setting.with(Flag.HIDDEN));
     declareUnlisted(builder);
@@ -326,6 +327,8 @@ final class StandardSettings {
         "DateStyle",
         "listen_addresses",
         "log_destination",
+        "plpgsql.extra_errors",
+        "plpgsql.extra_warnings",
         "synchronous_standby_names",
         "wal_consistency_checking",
         "restrict_nonsystem_relation_kind");
@@ -364,6 +367,10 @@ final class StandardSettings {
     builder.declare(
         builder.get("default_table_access_method").withCheck(TextChecks::tableAccessMethod));
     builder.declare(builder.get("application_name").withCheck(TextChecks::printable));
+    for (String name : List.of("plpgsql.extra_errors", "plpgsql.extra_warnings")) {
+      builder.declare(
+          builder.get(name).withCheck((value, _) -> TextChecks.extraChecks(name, value)));
+    }
   }
 
   private static void addAliases(SettingsRegistry.Builder builder) {

@@ -1,6 +1,7 @@
 package org.orrery.base.setting;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -35,6 +36,9 @@ final class TextChecks {
           "latin8",
           "muleinternal",
           "shiftjis2004");
+
+  private static final List<String> EXTRA_CHECKS =
+      List.of("shadowed_variables", "too_many_rows", "strict_multi_assignment");
 
   private TextChecks() {}
 
@@ -171,6 +175,25 @@ final class TextChecks {
   static String searchPath(String value, String current) {
     if (IdentifierList.split(value) == null) {
       throw ValueReader.invalid("search_path", value).withDetail("List syntax is invalid.");
+    }
+    return value;
+  }
+
+  /** The text as given, when it is {@code all}, {@code none} or a list of PL/pgSQL's checks. */
+  static String extraChecks(String name, String value) {
+    List<String> words = IdentifierList.split(value);
+    if (words == null) {
+      throw ValueReader.invalid(name, value).withDetail("List syntax is invalid.");
+    }
+    for (String word : words) {
+      boolean isWhole = word.equals("all") || word.equals("none");
+      if (isWhole ? words.size() > 1 : !EXTRA_CHECKS.contains(word)) {
+        throw ValueReader.invalid(name, value)
+            .withDetail(
+                isWhole
+                    ? "Key word \"" + word + "\" cannot be combined with other key words."
+                    : "Unrecognized key word: \"" + word + "\".");
+      }
     }
     return value;
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServerSettingsTest {
 
   private final SettingsRegistry registry =
-      SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""), List.of());
+      SettingsRegistry.standard(new ServerFacts("0.1.0", "UTC", ""));
 
   @Test
   void laterLayersOverruleEarlierOnes() {

@@ -14,7 +14,7 @@ import org.orrery.base.error.OrreryException;
 class SessionSettingsTest {
 
   private final SettingsRegistry registry =
-      SettingsRegistry.standard(new ServerFacts("0.1.0", "Europe/Rome", ""), List.of());
+      SettingsRegistry.standard(new ServerFacts("0.1.0", "Europe/Rome", ""));
   private final ServerSettings server = ServerSettings.at(registry, Map.of());
   private final SessionSettings session = new SessionSettings(server, true);
 

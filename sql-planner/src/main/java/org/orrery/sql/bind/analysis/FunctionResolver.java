@@ -193,7 +193,7 @@ public final class FunctionResolver {
       }
       if (!isBuiltIn
           && (match.variadicFrom() >= 0) == (known.variadicFrom() >= 0)
-          && (match.usesDefaults() || known.usesDefaults())) {
+          && (match.variadicFrom() >= 0 || match.usesDefaults() || known.usesDefaults())) {
         throw ambiguous(call, position);
       }
       if (rank(match) < rank(known)) {

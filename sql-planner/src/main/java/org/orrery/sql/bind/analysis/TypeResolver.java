@@ -234,28 +234,6 @@ public final class TypeResolver {
       precision = encoded("interval", integers(name), name);
     }
     return IntervalTypmods.encode(
-        fields == null ? IntervalTypmods.FULL_RANGE : range(fields), precision);
-  }
-
-  private static int range(TypeName.IntervalFields fields) {
-    return switch (fields) {
-      case YEAR -> IntervalTypmods.YEAR;
-      case MONTH -> IntervalTypmods.MONTH;
-      case DAY -> IntervalTypmods.DAY;
-      case HOUR -> IntervalTypmods.HOUR;
-      case MINUTE -> IntervalTypmods.MINUTE;
-      case SECOND -> IntervalTypmods.SECOND;
-      case YEAR_TO_MONTH -> IntervalTypmods.YEAR | IntervalTypmods.MONTH;
-      case DAY_TO_HOUR -> IntervalTypmods.DAY | IntervalTypmods.HOUR;
-      case DAY_TO_MINUTE -> IntervalTypmods.DAY | IntervalTypmods.HOUR | IntervalTypmods.MINUTE;
-      case DAY_TO_SECOND ->
-          IntervalTypmods.DAY
-              | IntervalTypmods.HOUR
-              | IntervalTypmods.MINUTE
-              | IntervalTypmods.SECOND;
-      case HOUR_TO_MINUTE -> IntervalTypmods.HOUR | IntervalTypmods.MINUTE;
-      case HOUR_TO_SECOND -> IntervalTypmods.HOUR | IntervalTypmods.MINUTE | IntervalTypmods.SECOND;
-      case MINUTE_TO_SECOND -> IntervalTypmods.MINUTE | IntervalTypmods.SECOND;
-    };
+        fields == null ? IntervalTypmods.FULL_RANGE : fields.range(), precision);
   }
 }

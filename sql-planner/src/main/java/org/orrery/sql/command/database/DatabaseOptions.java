@@ -3,6 +3,7 @@ package org.orrery.sql.command.database;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
@@ -10,6 +11,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.catalog.DatabaseEntry.Locales;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.Option;
+import org.orrery.sql.pgcatalog.function.EncodingNames;
 import org.orrery.sql.session.PlanningAccess;
 
 /**
@@ -61,7 +63,7 @@ record DatabaseOptions(
         case "is_template" -> isTemplate = isTrue(option);
         case "allow_connections" -> allowsConnections = isTrue(option);
         case "connection_limit" -> limit = limit(String.valueOf(text));
-        case "encoding" -> checkEncoding(text);
+        case "encoding" -> checkEncoding(option);
         case "locale" -> locale = locale(session, text);
         case "lc_collate" -> collate = locale(session, text);
         case "lc_ctype" -> ctype = locale(session, text);
@@ -112,13 +114,24 @@ record DatabaseOptions(
     return limit;
   }
 
-  private static void checkEncoding(@Nullable String name) {
-    String plain = name == null ? "utf8" : name.toLowerCase(Locale.ROOT).replace("-", "");
-    if (!plain.equals("utf8") && !plain.equals("unicode") && !plain.equals("6")) {
+  private static void checkEncoding(Option option) {
+    String given = Objects.requireNonNullElse(option.text(), "UTF8");
+    boolean isNumber = given.matches("-?\\d{1,9}");
+    String name =
+        EncodingNames.name(isNumber ? Integer.parseInt(given) : EncodingNames.number(given));
+    if (name.isEmpty()) {
+      throw OrreryException.of(
+              SqlState.UNDEFINED_OBJECT,
+              "%s is not a valid encoding %s",
+              given,
+              isNumber ? "code" : "name")
+          .at(option.position());
+    }
+    if (!name.equals("UTF8")) {
       throw OrreryException.of(
               SqlState.INVALID_PARAMETER_VALUE,
               "encoding \"%s\" does not match locale \"C.UTF-8\"",
-              String.valueOf(name).toUpperCase(Locale.ROOT))
+              name)
           .withDetail("The chosen LC_CTYPE setting requires encoding \"UTF8\".");
     }
   }

@@ -164,7 +164,7 @@ public final class NumericPowers {
       return Numeric.of(BigDecimal.ZERO.setScale(Numerics.SIGNIFICANT_DIGITS_MIN));
     }
     boolean isNegative = base.signum() < 0 && exponent.toBigInteger().testBit(0);
-    BigDecimal result = realPower(base.abs(), exponent);
+    BigDecimal result = realPower(base.abs(), exponent, 0);
     return Numerics.of(isNegative ? result.negate() : result);
   }
 
@@ -181,7 +181,7 @@ public final class NumericPowers {
     }
   }
 
-  private static BigDecimal realPower(BigDecimal base, BigDecimal exponent) {
+  private static BigDecimal realPower(BigDecimal base, BigDecimal exponent, int scaleMin) {
     int lnWeight = lnWeight(base);
     BigDecimal rough = ln(base, Math.max(0, 8 - lnWeight)).multiply(exponent);
     double approximate = rough.doubleValue();
@@ -192,7 +192,7 @@ public final class NumericPowers {
       return BigDecimal.ZERO.setScale(Numerics.DISPLAY_SCALE_MAX);
     }
     int weight = (int) (approximate * LOG10_OF_E);
-    int scale = resultScale(weight, base.scale(), exponent.scale());
+    int scale = Math.max(scaleMin, resultScale(weight, base.scale(), exponent.scale()));
     int lnScale =
         Math.max(0, scale + weight + Math.max(0, weight(exponent)) + Math.abs(lnWeight))
             + 2 * GUARD_DIGITS;
@@ -218,7 +218,7 @@ public final class NumericPowers {
       return BigDecimal.ONE.divide(base, scale, RoundingMode.HALF_UP);
     }
     if (Math.abs((long) exponent) > POW_EXPONENT_MAX) {
-      BigDecimal result = realPower(base.abs(), BigDecimal.valueOf(exponent));
+      BigDecimal result = realPower(base.abs(), BigDecimal.valueOf(exponent), scale);
       result = result.setScale(scale, RoundingMode.HALF_UP);
       return base.signum() < 0 && exponent % 2 != 0 ? result.negate() : result;
     }

@@ -3,6 +3,7 @@ package org.orrery.sql.parser.ast;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.time.IntervalTypmods;
 
 /**
  * A type as written. SQL's spellings are already PostgreSQL's names: {@code integer} is {@code
@@ -54,6 +55,30 @@ public record TypeName(
     /** As SQL writes it: {@code day to second}. */
     public String sql() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /** The fields as a type modifier has them. */
+    public int range() {
+      return switch (this) {
+        case YEAR -> IntervalTypmods.YEAR;
+        case MONTH -> IntervalTypmods.MONTH;
+        case DAY -> IntervalTypmods.DAY;
+        case HOUR -> IntervalTypmods.HOUR;
+        case MINUTE -> IntervalTypmods.MINUTE;
+        case SECOND -> IntervalTypmods.SECOND;
+        case YEAR_TO_MONTH -> IntervalTypmods.YEAR | IntervalTypmods.MONTH;
+        case DAY_TO_HOUR -> IntervalTypmods.DAY | IntervalTypmods.HOUR;
+        case DAY_TO_MINUTE -> IntervalTypmods.DAY | IntervalTypmods.HOUR | IntervalTypmods.MINUTE;
+        case DAY_TO_SECOND ->
+            IntervalTypmods.DAY
+                | IntervalTypmods.HOUR
+                | IntervalTypmods.MINUTE
+                | IntervalTypmods.SECOND;
+        case HOUR_TO_MINUTE -> IntervalTypmods.HOUR | IntervalTypmods.MINUTE;
+        case HOUR_TO_SECOND ->
+            IntervalTypmods.HOUR | IntervalTypmods.MINUTE | IntervalTypmods.SECOND;
+        case MINUTE_TO_SECOND -> IntervalTypmods.MINUTE | IntervalTypmods.SECOND;
+      };
     }
   }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.setting.IdentifierList;
+import org.orrery.base.setting.SessionSettings;
+import org.orrery.base.setting.Setting;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.BuiltInBodies;
 import org.orrery.sql.catalog.Catalog;
@@ -161,9 +163,9 @@ final class RoutineTexts {
   }
 
   /** A list of names keeps its parts apart. */
-  private static String setting(RoutineEntry.Setting setting) {
-    boolean isList = setting.name().equalsIgnoreCase("search_path");
-    if (!isList) {
+  private String setting(RoutineEntry.Setting setting) {
+    Setting declared = context.session(SessionSettings.class).registry().find(setting.name());
+    if (declared == null || !declared.is(Setting.Flag.QUOTED_LIST)) {
       return Deparser.literal(setting.value());
     }
     var parts = new ArrayList<String>();

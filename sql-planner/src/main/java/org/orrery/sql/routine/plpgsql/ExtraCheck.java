@@ -4,7 +4,6 @@ import java.util.stream.Stream;
 import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.setting.SettingValue;
 import org.orrery.sql.session.PlanningAccess;
 
 /** What {@code plpgsql.extra_warnings} and {@code plpgsql.extra_errors} turn on. */
@@ -15,20 +14,19 @@ enum ExtraCheck {
 
   /** Whether a finding is an error. */
   private boolean isError(PlanningAccess session) {
-    return isIn(session, "plpgsql.extra_errors");
+    return isIn(session.settings().text("plpgsql.extra_errors"));
   }
 
-  private boolean isIn(PlanningAccess session, String setting) {
-    SettingValue value = session.settings().valueIfSet(setting);
-    return value != null
-        && Stream.of(value.text().split(",", -1))
+  private boolean isIn(String checks) {
+    return !checks.equals("none")
+        && Stream.of(checks.split(",", -1))
             .map(String::strip)
             .anyMatch(each -> each.equalsIgnoreCase("all") || each.equalsIgnoreCase(name()));
   }
 
   /** Whether a finding is an error or a warning. */
   boolean isOn(PlanningAccess session) {
-    return isError(session) || isIn(session, "plpgsql.extra_warnings");
+    return isError(session) || isIn(session.settings().text("plpgsql.extra_warnings"));
   }
 
   /** Throws a finding or warns of it; the check is on. */

@@ -198,7 +198,7 @@ final class Messages {
 
   /** ASSERT. */
   void check(PlpgsqlStatement.Assert check) {
-    if (!Options.isOn(frame.session(), "check_asserts", true)
+    if (!frame.session().settings().isOn("plpgsql.check_asserts")
         || queries.isTrue(check.condition())) {
       return;
     }

@@ -1,12 +1,9 @@
 package org.orrery.sql.routine.plpgsql;
 
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
-import org.orrery.base.setting.BooleanWords;
-import org.orrery.base.setting.SettingValue;
 import org.orrery.sql.session.SessionAccess;
 
 /**
@@ -28,8 +25,8 @@ record Options(Conflict conflict, boolean printsStrictParameters) {
   /** Reads the options at the beginning of a source. */
   static Options read(SourceReader reader, SessionAccess session) {
     Conflict conflict =
-        Objects.requireNonNullElse(conflict(setting(session, "variable_conflict")), Conflict.ERROR);
-    boolean prints = isOn(session, "print_strict_params", false);
+        Objects.requireNonNull(conflict(session.settings().text("plpgsql.variable_conflict")));
+    boolean prints = session.settings().isOn("plpgsql.print_strict_params");
     while (reader.acceptText("#")) {
       if (reader.accept("variable_conflict")) {
         conflict = conflict(reader.cursor().text());
@@ -57,15 +54,5 @@ record Options(Conflict conflict, boolean printsStrictParameters) {
         .filter(each -> each.name().equalsIgnoreCase(text))
         .findFirst()
         .orElse(null);
-  }
-
-  private static String setting(SessionAccess session, String name) {
-    SettingValue value = session.settings().find("plpgsql." + name);
-    return value == null ? "" : value.text().toLowerCase(Locale.ROOT);
-  }
-
-  /** The value of a boolean setting. */
-  static boolean isOn(SessionAccess session, String name, boolean otherwise) {
-    return Objects.requireNonNullElse(BooleanWords.parse(setting(session, name)), otherwise);
   }
 }
