@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RowSet;
 
 /** Statements on single chunks take their locks in one order, so they only wait for each other. */
@@ -124,6 +125,33 @@ class ChunkLocksIT extends HypertableSession {
     String query = "SELECT %s FROM " + chunk(1);
 
     assertThatThrownBy(() -> planDuringMerge(query)).hasMessageContaining("does not exist");
+  }
+
+  @Test
+  void locksAndKeysOutlastWritesToVeryManyOtherChunks() throws SQLException {
+    execute(
+        "CREATE TABLE slivers (t int PRIMARY KEY)",
+        "SELECT create_hypertable('slivers', 't', chunk_time_interval => 1)",
+        "INSERT INTO slivers VALUES (0), (1)",
+        "BEGIN",
+        "SELECT FROM slivers WHERE t = 0 FOR UPDATE",
+        "INSERT INTO slivers VALUES (2)");
+    try (Connection other = subject().connect()) {
+      // Each of the four shards lets its idle owners go when it has more than 1,024.
+      Outcome.ofAll(
+          other,
+          List.of(
+              "INSERT INTO slivers SELECT generate_series(3, 4500)", "SET lock_timeout = '20ms'"));
+
+      assertThat(Outcome.of(other, "DELETE FROM slivers WHERE t = 0").error())
+          .containsValue("55P03");
+      assertThat(Outcome.of(other, "INSERT INTO slivers VALUES (1)").error())
+          .containsValue("23505");
+      assertThat(Outcome.of(other, "INSERT INTO slivers VALUES (2)").error())
+          .containsValue("55P03");
+    } finally {
+      execute("ROLLBACK", "DROP TABLE slivers");
+    }
   }
 
   /** Commits a merge while another session plans a statement, which a long sum makes slow. */

@@ -208,6 +208,36 @@ class ExplainIT extends HypertableSession {
   }
 
   @Test
+  void anUpsertShowsHowItResolvesConflicts() throws SQLException {
+    String insert = "INSERT INTO devices VALUES (1, 'x') ON CONFLICT (id) DO ";
+
+    assertThat(explain(insert + "NOTHING"))
+        .contains("Conflict Resolution: NOTHING", "Conflict Arbiter Indexes: devices_pkey");
+    assertThat(
+            explain(
+                insert + "UPDATE SET name = 'y' WHERE devices.name IS DISTINCT FROM excluded.name"))
+        .contains(
+            "Conflict Resolution: UPDATE",
+            "Conflict Filter: (devices.name IS DISTINCT FROM excluded.name)");
+  }
+
+  @Test
+  void aUnionOfLargeTablesCountsItsRowsOnce() throws SQLException {
+    execute(
+        "CREATE TABLE large AS SELECT g AS id FROM generate_series(1, 200000) g", "VACUUM large");
+
+    String plan =
+        explain(
+            """
+            (ANALYZE, COSTS off, TIMING off) SELECT id % 3, count(*)
+            FROM (TABLE large UNION ALL SELECT 0 UNION ALL SELECT -id FROM large) AS ids GROUP BY 1\
+            """);
+
+    assertThat(plan).contains("Append (actual rows=400001 loops=1)");
+    execute("DROP TABLE large");
+  }
+
+  @Test
   void toolsGetJson() throws SQLException {
     String plan = "(FORMAT JSON, ANALYZE) SELECT name FROM devices WHERE id = 1";
 

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.orrery.it.harness.Outcome;
 import org.orrery.it.harness.RowSet;
 import org.orrery.it.harness.Scenario;
@@ -121,6 +123,71 @@ class SerializableIT extends HypertableSession {
                 b: COMMIT
                 """))
         .containsExactly("COMMIT -> 0", "COMMIT -> 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-01-01, 40001", "2026-01-02, 0"})
+  void aLargeDeleteCountsForItsChunk(String dayRead, String end) throws SQLException {
+    assertThat(
+            last(
+                SERIES,
+                """
+                setup: INSERT INTO t SELECT '2026-01-01Z'::timestamptz + s * interval '1 s', 'z', 0 FROM generate_series(1, 5000) s
+                """,
+                BOTH,
+                """
+                a: SELECT avg(v) FROM t WHERE time >= '2026-01-04Z'
+                b: SELECT avg(v) FROM t WHERE time = '%s 00:10Z'
+                a: DELETE FROM t WHERE time < '2026-01-02Z' AND tag = 'z'
+                b: INSERT INTO t VALUES ('2026-01-04 07:30Z', 'y', 1)
+                a: COMMIT
+                b: COMMIT
+                """
+                    .formatted(dayRead)))
+        .containsExactly("COMMIT -> 0", "COMMIT -> " + end);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-01-01, 40001", "2026-01-02, 0"})
+  void aChunkThatIsReadByItsNameCountsForItsRange(String dayWritten, String end)
+      throws SQLException {
+    assertThat(
+            last(
+                SERIES,
+                """
+                setup: DO $$ BEGIN EXECUTE format('CREATE VIEW first_day AS TABLE %s', (SELECT tableoid::regclass FROM t WHERE v = 0)); END $$
+                """,
+                BOTH,
+                """
+                a: SELECT avg(v) FROM first_day
+                b: SELECT avg(v) FROM t WHERE time >= '2026-01-04Z'
+                a: INSERT INTO t VALUES ('2026-01-04 07:30Z', 'y', 1)
+                b: INSERT INTO t VALUES ('%s 07:30Z', 'y', 1)
+                a: COMMIT
+                b: COMMIT
+                """
+                    .formatted(dayWritten)))
+        .containsExactly("COMMIT -> 0", "COMMIT -> " + end);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1050, 40001", "5000, 0"})
+  void manyRowsThatAreWrittenTogetherCountFromTheLeastToTheGreatest(int keyRead, String end)
+      throws SQLException {
+    assertThat(
+            last(
+                "setup: CREATE TABLE t (id int PRIMARY KEY, name text UNIQUE)\n",
+                BOTH,
+                """
+                a: SELECT FROM t WHERE id = 1
+                b: SELECT FROM t WHERE id = %d
+                a: INSERT INTO t SELECT n, nullif(n, 1001) FROM generate_series(1000, 1100) n
+                b: INSERT INTO t VALUES (1, 'one')
+                a: COMMIT
+                b: COMMIT
+                """
+                    .formatted(keyRead)))
+        .containsExactly("COMMIT -> 0", "COMMIT -> " + end);
   }
 
   @Test

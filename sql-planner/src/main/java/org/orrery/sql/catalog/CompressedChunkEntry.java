@@ -32,11 +32,6 @@ public record CompressedChunkEntry(
     UNSORTED
   }
 
-  /** A copy for another chunk, to which the rows are written anew. */
-  CompressedChunkEntry of(int chunkOid) {
-    return new CompressedChunkEntry(chunkOid, tableOid, plainBytes, settings, rowCount, true, load);
-  }
-
   /** A copy with other sparse indexes and the same order. */
   public CompressedChunkEntry withSparseIndexes(List<Columnstore.SparseIndex> indexes) {
     var changed =

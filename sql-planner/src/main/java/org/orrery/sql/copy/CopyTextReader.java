@@ -313,10 +313,11 @@ final class CopyTextReader extends CopyReader {
 
   private void matchHeader(int start, int end) {
     var names = new ArrayList<@Nullable String>();
-    scratch.truncate(0);
     int fieldStart = start;
     for (int at = start; at <= end; at++) {
-      if (at == end || buffer.data()[at] == delimiter) {
+      if (at + 1 < end && buffer.data()[at] == '\\') {
+        at++;
+      } else if (at == end || buffer.data()[at] == delimiter) {
         scratch.truncate(0);
         unescape(buffer.data(), fieldStart, at);
         boolean isNull = Arrays.equals(buffer.data(), fieldStart, at, nullText, 0, nullText.length);

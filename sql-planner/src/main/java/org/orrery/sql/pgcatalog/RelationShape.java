@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.orrery.base.error.Invariant;
-import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.ColumnEntry;
 
 /**
@@ -43,10 +42,6 @@ public record RelationShape(
       positions.put(columns.get(i).name(), i);
     }
     return positions;
-  }
-
-  List<SqlType> types() {
-    return columns.stream().map(ColumnEntry::type).toList();
   }
 
   public int position(String column) {

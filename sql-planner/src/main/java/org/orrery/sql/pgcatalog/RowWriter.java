@@ -62,10 +62,6 @@ public final class RowWriter {
   private boolean hasRow;
   private boolean isPartial;
 
-  RowWriter(RelationShape shape) {
-    this(shape, Wanted.ALL);
-  }
-
   /** A writer of which only some rows and columns are asked. */
   RowWriter(RelationShape shape, Wanted wanted) {
     this.shape = shape;

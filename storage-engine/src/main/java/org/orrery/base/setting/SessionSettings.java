@@ -324,11 +324,6 @@ public final class SessionSettings implements SettingView {
     return () -> become(kept);
   }
 
-  /** Does what {@link #setWhile(String, String)} does, with a list of values. */
-  public Runnable setWhile(String name, List<String> parts) {
-    return setWhile(name, flatten(server.registry().resolve(name), parts));
-  }
-
   private static Map<String, SettingValue> with(
       Map<String, SettingValue> values, String key, @Nullable SettingValue value) {
     Map<String, SettingValue> changed = new HashMap<>(values);

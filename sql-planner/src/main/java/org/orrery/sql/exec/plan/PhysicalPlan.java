@@ -112,12 +112,6 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
       return List.copyOf(all);
     }
 
-    /** The same scan of some chunks. */
-    public TableScan withChunks(List<Long> chunkIds) {
-      return new TableScan(
-          table, columns, columnTypes, bounds, filter, chunkIds, withRowIds, indexes);
-    }
-
     /** The same scan with other bounds. */
     public TableScan withBounds(List<Bound> others) {
       return new TableScan(
