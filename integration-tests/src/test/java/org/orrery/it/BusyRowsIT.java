@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.it.harness.Meanwhile;
 import org.orrery.it.harness.Scenario;
 import org.orrery.it.harness.ScenarioRunner;
@@ -172,8 +173,9 @@ class BusyRowsIT {
   }
 
   /** A writer that began now would come to that version after the row which it waits for. */
-  @Test
-  void aNewVersionIsClaimedAfterOlderRows() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(strings = {"SELECT", "CHECKPOINT"})
+  void aNewVersionIsClaimedAfterOlderRows(String meanwhile) throws SQLException {
     List<Scenario.Step> steps =
         steps(
             """
@@ -186,9 +188,11 @@ class BusyRowsIT {
             d: BEGIN; UPDATE t SET v = 1 WHERE id = 3
             b: COMMIT
             c: COMMIT
+            c: %s
             d: UPDATE t SET v = 2 WHERE id = 2
             d: COMMIT
-            """);
+            """
+                .formatted(meanwhile));
 
     assertThat(valuesAfter(steps)).endsWith("-> 11,12,11");
   }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -188,6 +189,33 @@ class StorageIT {
     server.kill();
     server.start();
     execute("DO $$ BEGIN ASSERT (SELECT count(*) FROM files) = 19980; END $$");
+  }
+
+  @Test
+  void vacuumFullRemovesShortRowsOnceNobodySeesThem() throws SQLException, IOException {
+    String all = "DO $$ BEGIN ASSERT (SELECT count(*) FROM noise) = %d; END $$";
+    execute("CREATE TABLE noise AS SELECT id, random() FROM generate_series(1, 50000) id");
+    execute("CHECKPOINT");
+    long before = bytes(segmentFiles());
+    try (Connection reader = DriverManager.getConnection(server.url());
+        Statement statement = reader.createStatement()) {
+      statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+      execute("DELETE FROM noise WHERE id % 50 = 0");
+
+      execute("VACUUM FULL noise");
+
+      statement.execute(all.formatted(50_000));
+      statement.execute("COMMIT");
+    }
+
+    execute("VACUUM FULL noise");
+
+    // The map of the rows' former ids goes a moment later.
+    await()
+        .atMost(WAIT_MAX)
+        .ignoreExceptionsInstanceOf(NoSuchFileException.class)
+        .untilAsserted(() -> assertThat(bytes(segmentFiles())).isLessThan(before - 2000));
+    execute(all.formatted(49_000));
   }
 
   @Test

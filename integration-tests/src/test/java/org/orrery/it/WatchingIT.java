@@ -128,6 +128,25 @@ class WatchingIT {
   }
 
   @Test
+  void anAnalysisIsShownUntilItEnds() throws SQLException {
+    subject.execute(
+        "CREATE TABLE analyzed AS TABLE many",
+        "CREATE STATISTICS stalled ON (stall(id)) FROM analyzed");
+    run(worker, "SET test.stalls = on");
+    CompletableFuture<Outcome> command =
+        Meanwhile.ask(() -> Outcome.of(worker, "ANALYZE analyzed"));
+
+    awaitOfWorker(WAIT, "Timeout|PgSleep");
+    awaitOfWorker(
+        "relid::regclass, phase FROM pg_stat_progress_analyze",
+        "analyzed|computing extended statistics");
+
+    wire(worker).cancelQuery();
+    assertThat(command.join().error()).containsValue("57014");
+    awaitOfWorker("pid FROM pg_stat_progress_analyze", "");
+  }
+
+  @Test
   void aWriterOfSingleRowsIsSeenToWaitForItsCommit() throws SQLException {
     String sql = "SELECT %s WHERE pid = %d".formatted(WAIT, wire(worker).getBackendPID());
     var isSeen = new AtomicBoolean();

@@ -150,3 +150,43 @@ SELECT device % 3, avg(make_interval(days => v, secs => at)), sum(v * interval '
 --> 0 | 504 days 00:39:35.91 | 672030:30:00 | 000110000000 | [0,2000) | 80000 | 457802 | 80000 | 791996 | 46902
 --> 1 | 503 days 23:56:49.82 | 671990:54:00 | 000101110010 | [0,2000) | 80000 | 457799 | 80000 | 791992 | 46902
 --> 2 | 504 days 00:18:12.86 | 672010:42:00 | 001000000100 | [0,2000) | 80000 | 457799 | 80000 | 791993 | 46902
+
+-- A WITH query of two readers, each of which wants a part of it.
+WITH sums AS (SELECT d.site, r.device, sum(r.v) AS total FROM readings r JOIN devices d ON d.id = r.device WHERE r.v > 3 GROUP BY 1, 2) SELECT (SELECT sum(total) FROM sums WHERE site = 1), (SELECT sum(total) FROM sums WHERE site = 2 AND device > 9);
+--> (sum numeric, sum numeric)
+--> 17338978 | 16532699
+WITH places AS (SELECT device, at, rank() OVER (PARTITION BY device ORDER BY v, id) AS place FROM readings) SELECT a.place, b.place FROM places a, places b WHERE a.device = 1 AND a.at = 5 AND b.device = 2 AND b.at = 6;
+--> (place int8, place int8)
+--> 317 | 605
+WITH matched AS (SELECT d.id, a.at FROM devices d LEFT JOIN alarms a ON a.id = d.id * 1000) SELECT (SELECT count(*) FROM matched WHERE at IS NULL), (SELECT count(*) FROM matched WHERE at = 210);
+--> (count int8, count int8)
+--> 190 | 2
+WITH some_ids AS (SELECT device, id FROM alarms UNION SELECT site, id FROM devices) SELECT (SELECT count(*) FROM some_ids WHERE device = 1), (SELECT count(*) FROM some_ids WHERE device = 299);
+--> (count int8, count int8)
+--> 409 | 366
+WITH first_rows AS (SELECT device, id FROM alarms ORDER BY id LIMIT 1000) SELECT (SELECT count(*) FROM first_rows WHERE device = 1), (SELECT count(*) FROM first_rows WHERE device = 299);
+--> (count int8, count int8)
+--> 4 | 3
+
+-- Branches of an OR that reach the first of three tables; both ends of a group.
+SELECT count(*) FROM alarms a JOIN devices d ON d.id = a.device JOIN devices e ON e.id = a.at AND (a.id < 900 AND e.site = 1 OR a.id > 109000 AND e.site = 2);
+--> (count int8)
+--> 129
+SELECT count(*) FROM alarms a WHERE EXISTS (SELECT FROM readings r WHERE r.device = a.device AND (r.at > a.at + 700 OR r.at < a.at - 700));
+--> (count int8)
+--> 26230
+SELECT d.site, min(r.at), max(r.at) FROM devices d JOIN readings r ON r.device = d.id JOIN alarms a ON a.device = d.id WHERE d.id < 3 GROUP BY 1 ORDER BY 1;
+--> (site int4, min int4, max int4)
+--> 0 | 1 | 800
+--> 1 | 0 | 799
+--> 2 | 0 | 799
+
+-- Costly functions of values that repeat, whose results are no strings.
+SELECT sum(to_date('2024-' || device % 12 + 1, 'YYYY-MM') - date '2024-01-01'), sum(to_number(tags[1], '99')), sum(regexp_count(tags[1], '1')), count(nullif(tags[1] ~ '^1', false)), sum(ln(device + 1::numeric)), max(age(date '2024-01-01' + device, date '2000-01-31')) FROM readings;
+--> (sum int8, sum numeric, sum int8, count int8, sum numeric, max interval)
+--> 40160000 | 1919978 | 127057 | 112939 | 1131924.6799560543907200 | 24 years 8 mons 26 days
+
+-- An operator that gives NULL for values that are not NULL.
+SELECT '{"a": 1}'::jsonb @@ ANY (ARRAY['$.a == "x"', '$.a == 2']::jsonpath[]), '{"a": 1}'::jsonb @@ ALL (ARRAY['$.a == "x"', '$.a == 1']::jsonpath[]), '{"a": 1}'::jsonb @@ ANY (ARRAY['$.a == "x"', '$.a == 1']::jsonpath[]);
+--> (?column? bool, ?column? bool, ?column? bool)
+--> NULL | NULL | t
