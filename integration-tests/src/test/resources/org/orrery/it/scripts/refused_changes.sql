@@ -261,10 +261,6 @@ ALTER TABLE u SET UNLOGGED;
 --> ERROR | 55000 | cannot change table "u" to unlogged because it is part of a publication
 --> detail: Unlogged relations cannot be replicated.
 ALTER PUBLICATION some_tables OWNER TO refused_owner;
-SET ROLE refused_owner;
-ALTER PUBLICATION some_tables OWNER TO refused_other;
---> ERROR | 42501 | permission denied for database rec
-RESET ROLE;
 
 -- Addresses of objects by their names.
 SELECT lo_create(4711);

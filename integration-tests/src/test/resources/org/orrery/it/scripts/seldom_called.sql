@@ -328,3 +328,11 @@ SELECT id FROM marks WHERE s ~ '^\x77123xyz';
 --> (id int4)
 SELECT id FROM marks WHERE s ~ '\u0077124\170yz';
 --> (id int4)
+
+-- The client's address is an inet in the functions behind pg_stat_activity.
+SELECT client_addr = inet_client_addr() FROM pg_stat_get_activity(pg_backend_pid());
+--> (?column? bool)
+--> t
+SELECT pg_stat_get_backend_client_addr(id) = inet_client_addr() FROM pg_stat_get_backend_idset() id WHERE pg_stat_get_backend_pid(id) = pg_backend_pid();
+--> (?column? bool)
+--> t

@@ -223,7 +223,7 @@ SELECT xact_start FROM pg_stat_activity WHERE pid = $1
 SELECT backend_start FROM pg_stat_activity WHERE pid = $1
 
 -- name: pg_stat_get_backend_client_addr(int4)
-SELECT client_addr FROM pg_stat_activity WHERE pid = $1
+SELECT client_addr::inet FROM pg_stat_activity WHERE pid = $1
 
 -- name: pg_stat_get_backend_client_port(int4)
 SELECT client_port FROM pg_stat_activity WHERE pid = $1
@@ -236,7 +236,7 @@ SELECT wait_event_type FROM pg_stat_activity WHERE pid = $1
 
 -- name: pg_stat_get_activity(int4) rows
 SELECT datid, pid, usesysid, application_name, state, query, wait_event_type, wait_event, xact_start, query_start,
-  backend_start, state_change, client_addr, client_hostname, client_port, backend_xid, backend_xmin, backend_type,
+  backend_start, state_change, client_addr::inet, client_hostname, client_port, backend_xid, backend_xmin, backend_type,
   ssl, version, cipher, bits, client_dn, client_serial, issuer_dn, false, NULL::text, false, leader_pid, query_id
 FROM pg_stat_activity LEFT JOIN pg_stat_ssl USING (pid) WHERE pid = $1 OR $1 IS NULL
 
