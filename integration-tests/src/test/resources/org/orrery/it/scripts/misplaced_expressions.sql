@@ -172,6 +172,19 @@ SELECT v(1, 2);
 --> ERROR | 42725 | function v(integer, integer) is not unique
 --> position: 8
 --> hint: Could not choose a best candidate function. You might need to add explicit type casts.
+CREATE FUNCTION v(VARIADIC a text[]) RETURNS int RETURN 3;
+SELECT v('a'::text, 'b'::text), v('a', 'b');
+--> (v int4, v int4)
+--> 3 | 3
+CREATE FUNCTION v(a int, b int) RETURNS int RETURN 4;
+SELECT v(1, 2), v(1::int2, 2);
+--> (v int4, v int4)
+--> 4 | 4
+CREATE FUNCTION d(a int, b date) RETURNS int RETURN 4;
+CREATE FUNCTION d(a text) RETURNS int RETURN 5;
+SELECT d('x'::text), d('x');
+--> (d int4, d int4)
+--> 5 | 5
 CREATE FUNCTION e(a anyelement) RETURNS anyenum LANGUAGE sql AS 'SELECT NULL';
 SELECT e(1);
 --> ERROR | 42804 | type matched to anyenum is not an enum type: integer

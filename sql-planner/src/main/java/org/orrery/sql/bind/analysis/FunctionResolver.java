@@ -105,7 +105,7 @@ public final class FunctionResolver {
           return match;
         }
       }
-      return unambiguous(exact, count, call, position);
+      return unrivalled(distinct(exact, count).getFirst(), exact, call, position);
     }
     if (mayBeCast && isCast(call)) {
       return null;
@@ -128,7 +128,7 @@ public final class FunctionResolver {
           ClusterNames.function(analysis.functions, call.name()), analysis.catalog, position);
       throw undefined(call, position);
     }
-    List<Match> distinct = distinct(possible, count, call, position);
+    List<Match> distinct = distinct(possible, count);
     Match best =
         distinct.size() == 1
             ? distinct.getFirst()
@@ -141,7 +141,7 @@ public final class FunctionResolver {
     if (best == null) {
       throw ambiguous(call, position);
     }
-    return best;
+    return unrivalled(best, possible, call, position);
   }
 
   /** Whether a name means one function for an argument of no type, and no conversion to text. */
@@ -149,9 +149,7 @@ public final class FunctionResolver {
     var call = new Call(name, List.of(BuiltinTypes.UNKNOWN), List.of(""), false);
     SqlType type = new TypeResolver(analysis).find(name);
     List<Match> matches =
-        type == null || type.category() == 'S'
-            ? List.of()
-            : distinct(candidates(call), 1, call, OrreryException.NO_POSITION);
+        type == null || type.category() == 'S' ? List.of() : distinct(candidates(call), 1);
     return matches.size() == 1
         || (matches.size() > 1
             && new Candidates(analysis.coercion)
@@ -164,15 +162,34 @@ public final class FunctionResolver {
     return routine != null && routine.argumentTypes().stream().anyMatch(SqlType::isConstrained);
   }
 
-  /**
-   * Chooses among functions with the same types: one without defaults, then not variadic, then
-   * first found.
-   */
-  private Match unambiguous(List<Match> same, int count, Call call, int position) {
-    return distinct(same, count, call, position).getFirst();
+  /** Refuses a choice that differs from another only in defaults or in what is variadic. */
+  private Match unrivalled(Match chosen, List<Match> matches, Call call, int position) {
+    int count = call.types().size();
+    for (Match other : matches) {
+      if (other.function().oid() != chosen.function().oid()
+          && other.function().schema().equals(chosen.function().schema())
+          && other.givenTypes(count).equals(chosen.givenTypes(count))
+          && areRivals(chosen, other)) {
+        throw ambiguous(call, position);
+      }
+    }
+    return chosen;
   }
 
-  private List<Match> distinct(List<Match> matches, int count, Call call, int position) {
+  private boolean areRivals(Match chosen, Match other) {
+    if (isBuiltIn(chosen.function()) || isBuiltIn(other.function())) {
+      return chosen.usesDefaults() && rank(chosen) == rank(other);
+    }
+    boolean isVariadic = chosen.variadicFrom() >= 0;
+    return isVariadic == (other.variadicFrom() >= 0)
+        && (isVariadic || chosen.usesDefaults() || other.usesDefaults());
+  }
+
+  /**
+   * One of the functions with the same types: one without defaults, then not variadic, then the
+   * first found.
+   */
+  private List<Match> distinct(List<Match> matches, int count) {
     var distinct = new ArrayList<Match>();
     for (Match match : matches) {
       int at = -1;
@@ -191,17 +208,8 @@ public final class FunctionResolver {
         // The schema that comes first in the path wins.
         continue;
       }
-      if (!isBuiltIn
-          && (match.variadicFrom() >= 0) == (known.variadicFrom() >= 0)
-          && (match.variadicFrom() >= 0 || match.usesDefaults() || known.usesDefaults())) {
-        throw ambiguous(call, position);
-      }
       if (rank(match) < rank(known)) {
         distinct.set(at, match);
-      } else if (rank(match) == rank(known)
-          && match.usesDefaults()
-          && match.function().schema().equals(known.function().schema())) {
-        throw ambiguous(call, position);
       }
     }
     return distinct;
