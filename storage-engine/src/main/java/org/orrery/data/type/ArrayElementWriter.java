@@ -16,7 +16,6 @@ public final class ArrayElementWriter {
   private static final int TYPE_AT = 8;
   private static final int SIZE_AT = 12;
   private static final int LOWER_BOUND_AT = 16;
-  private static final int ELEMENTS_AT = 20;
 
   private ArrayElementWriter() {}
 
