@@ -20,14 +20,6 @@ class QueriedFunctionsIT {
 
   private static final Pattern PARAMETER = Pattern.compile("\\$(\\d)");
 
-  private static final String DECLARED =
-      """
-      SELECT typname FROM pg_proc p,
-        unnest(coalesce(proallargtypes[pronargs + 1:], ARRAY[prorettype])) WITH ORDINALITY AS r(oid, n)
-        JOIN pg_type t USING (oid)
-      WHERE p.oid = '%s'::regprocedure ORDER BY n\
-      """;
-
   @Test
   void eachQueryGivesTheTypesThatItsFunctionDeclares() throws SQLException {
     var queries = new CatalogQueries("functions.sql");
@@ -46,15 +38,26 @@ class QueriedFunctionsIT {
                 .stream()
                 .map(column -> column.substring(column.lastIndexOf(' ') + 1))
                 .toList());
-        declared.put(
-            signature,
-            RowSet.of(connection, DECLARED.formatted(signature)).rows().stream()
-                .map(row -> requireNonNull(row.getFirst()))
-                .toList());
+        declared.put(signature, declaredTypes(connection, signature));
       }
     }
 
     assertThat(given).isNotEmpty().containsExactlyInAnyOrderEntriesOf(declared);
+  }
+
+  private static List<String> declaredTypes(Connection connection, String signature)
+      throws SQLException {
+    String sql =
+        """
+        SELECT typname FROM pg_proc p,
+          unnest(coalesce(proallargtypes[pronargs + 1:], ARRAY[prorettype])) WITH ORDINALITY AS r(oid, n)
+          JOIN pg_type t USING (oid)
+        WHERE p.oid = '%s'::regprocedure ORDER BY n\
+        """
+            .formatted(signature);
+    return RowSet.of(connection, sql).rows().stream()
+        .map(row -> requireNonNull(row.getFirst()))
+        .toList();
   }
 
   private static String withNulls(String query, String signature) {
