@@ -66,8 +66,11 @@ public final class ByteArrays {
    * @throws OrreryException {@code 53200} when the heap has no room for the string
    */
   public static String string(byte[] utf8, int offset, int length) {
-    requireConversion(length);
-    return new String(utf8, offset, length, StandardCharsets.UTF_8);
+    if (length < HeapGuard.REQUEST_BYTES_MIN) {
+      return new String(utf8, offset, length, StandardCharsets.UTF_8);
+    }
+    return HeapGuard.allocate(
+        2L * length, () -> new String(utf8, offset, length, StandardCharsets.UTF_8));
   }
 
   /**
@@ -76,13 +79,9 @@ public final class ByteArrays {
    * @throws OrreryException {@code 53200} when the heap has no room for the bytes
    */
   public static byte[] utf8(String text) {
-    requireConversion(text.length());
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static void requireConversion(int length) {
-    if (length >= HeapGuard.REQUEST_BYTES_MIN) {
-      HeapGuard.require(2L * length);
+    if (text.length() < HeapGuard.REQUEST_BYTES_MIN) {
+      return text.getBytes(StandardCharsets.UTF_8);
     }
+    return HeapGuard.allocate(2L * text.length(), () -> text.getBytes(StandardCharsets.UTF_8));
   }
 }
