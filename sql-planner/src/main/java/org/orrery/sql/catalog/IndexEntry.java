@@ -292,6 +292,7 @@ public record IndexEntry(
    *     collations; the keys of earlier builds do not
    * @param isByBounds whether it has the bounds of users' ranges in these fields; the keys of
    *     earlier builds have their texts
+   * @param isByOrderKey whether storage keeps the order keys of the values, as for arrays
    * @param classOid the operator class if it is a user's or an extension's, else 0
    * @param classOptions {@code name=value} for the operator class
    */
@@ -307,6 +308,7 @@ public record IndexEntry(
       boolean isBySortKey,
       boolean isByFields,
       boolean isByBounds,
+      boolean isByOrderKey,
       int classOid,
       List<String> classOptions) {
 
@@ -326,6 +328,7 @@ public record IndexEntry(
           nullsFirst,
           0,
           null,
+          false,
           false,
           false,
           false,
@@ -364,6 +367,15 @@ public record IndexEntry(
       copy.isBySortKey = isSo;
       copy.isByFields = byFields;
       copy.isByBounds = byFields;
+      copy.isByOrderKey = false;
+      return copy.build();
+    }
+
+    /** A copy for which a storage column keeps the order keys of the values. */
+    public Key byOrderKey(int number) {
+      var copy = new KeyCopy();
+      copy.storedAs = number;
+      copy.isByOrderKey = true;
       return copy.build();
     }
 
@@ -382,10 +394,11 @@ public record IndexEntry(
       return copy.build();
     }
 
-    /** This key, kept under the number of a storage column. */
+    /** This key, kept under the number of a storage column; 0 for none. */
     public Key withStoredAs(int number) {
       var copy = new KeyCopy();
       copy.storedAs = number;
+      copy.isByOrderKey &= number != 0;
       return copy.build();
     }
 
@@ -424,6 +437,7 @@ public record IndexEntry(
       boolean isBySortKey = Key.this.isBySortKey;
       boolean isByFields = Key.this.isByFields;
       boolean isByBounds = Key.this.isByBounds;
+      boolean isByOrderKey = Key.this.isByOrderKey;
       int classOid = Key.this.classOid;
       List<String> classOptions = Key.this.classOptions;
 
@@ -440,6 +454,7 @@ public record IndexEntry(
             isBySortKey,
             isByFields,
             isByBounds,
+            isByOrderKey,
             classOid,
             classOptions);
       }

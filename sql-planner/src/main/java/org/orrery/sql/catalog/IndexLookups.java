@@ -74,7 +74,8 @@ public final class IndexLookups {
         : TermKind.of(type, key.operatorClass());
   }
 
-  static @Nullable SqlType typeOf(TableEntry table, IndexEntry.Key key) {
+  /** The type of a key's values; null where the catalog does not know it. */
+  public static @Nullable SqlType typeOf(TableEntry table, IndexEntry.Key key) {
     if (key.column() == 0) {
       return key.type();
     }

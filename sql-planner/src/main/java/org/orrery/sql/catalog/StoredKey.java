@@ -6,6 +6,7 @@ import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.parser.deparse.Deparser;
 
@@ -69,7 +70,10 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
       throw Invariant.broken("a stored key of index " + index.name() + " has no type");
     }
     List<String> collation = key.collationName();
-    if (key.isByFields()) {
+    if (key.isByOrderKey()) {
+      type = BuiltinTypes.BYTEA;
+      sql = "pg_catalog.%s(%s)".formatted(OrderKeys.FUNCTION.name(), sql);
+    } else if (key.isByFields()) {
       type = BuiltinTypes.BYTEA;
       FunctionDef function = key.isByBounds() ? SortKeys.OF_FIELDS : SortKeys.OF_FIELD_TEXTS;
       sql = "pg_catalog.%s(%s)".formatted(function.name(), sql);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.IndexEntry;
@@ -21,6 +22,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TermBound;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.parser.deparse.Deparser;
 import org.orrery.sql.pgcatalog.text.StoredText;
 import org.orrery.sql.plan.bounds.IndexPath;
@@ -236,7 +238,7 @@ final class PlanDescriber {
   }
 
   private String bound(PhysicalPlan.TableScan scan, PhysicalPlan.TableScan.Bound bound) {
-    String value = names.text(bound.value(), List.of());
+    String value = names.text(asCompared(bound.value()), List.of());
     return "(%s %s %s)"
         .formatted(
             key(scan.table(), bound.column()),
@@ -244,6 +246,20 @@ final class PlanDescriber {
             bound.comparison() == PhysicalPlan.TableScan.Comparison.ANY
                 ? "(" + value + ")"
                 : value);
+  }
+
+  /** A bound's value without the order keys that storage is asked by. */
+  private static Expr asCompared(Expr value) {
+    return switch (value) {
+      case Expr.Call call when OrderKeys.isKey(call.function()) -> call.arguments().getFirst();
+      case Expr.ArrayCast(Expr array, Expr.Call each, var _)
+          when OrderKeys.isKey(each.function()) ->
+          array;
+      case Expr.ArrayOf(List<Expr> elements, boolean isNested, SqlType type) ->
+          new Expr.ArrayOf(
+              elements.stream().map(PlanDescriber::asCompared).toList(), isNested, type);
+      default -> value;
+    };
   }
 
   /** What a column of storage holds: the expression of an index, or a column by its name. */

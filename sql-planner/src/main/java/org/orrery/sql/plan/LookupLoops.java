@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.Clue;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -270,8 +272,11 @@ final class LookupLoops {
     if (read.size() != 1 || !(condition instanceof Expr.Call || isListed(condition, scan))) {
       return -1;
     }
+    IntUnaryOperator inSchema = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
     for (KeptExpression kept : scan.indexes().kept()) {
-      if (kept.is(read.getFirst(), i -> i < scan.columns().size() ? scan.columns().get(i) : -1)) {
+      if (kept.is(read.getFirst(), inSchema)
+          || (kept.orders(read.getFirst(), inSchema)
+              && Each.any(scan.bounds(), bound -> bound.column() == kept.column()))) {
         return kept.column();
       }
     }
@@ -326,13 +331,17 @@ final class LookupLoops {
   private @Nullable PhysicalPlan lookedUp(
       PhysicalPlan.NestedLoop join, boolean mayBranch, BiPredicate<PhysicalPlan, Side> suits) {
     Expr condition = join.condition();
-    if (condition == null || join.kind() == JoinKind.RIGHT || join.kind() == JoinKind.FULL) {
+    if (condition == null || join.kind() == JoinKind.FULL) {
       return null;
     }
     int width = join.left().types().size();
     int correlation = context.nextCorrelation();
     var rightSide = new Side(correlation, width, true);
     var leftSide = new Side(correlation, width, false);
+    if (join.kind() == JoinKind.RIGHT) {
+      PhysicalPlan left = lookedUp(join, leftSide, mayBranch, suits);
+      return left == null ? null : exchanged(join, left, correlation, width);
+    }
     PhysicalPlan right = lookedUp(join, rightSide, mayBranch, suits);
     boolean triesLeft =
         join.kind() == JoinKind.INNER
@@ -370,21 +379,31 @@ final class LookupLoops {
     return otherRows > ROWS_A_LOOKUP * Math.max(1, rows(plan));
   }
 
-  /** The join with its left side looked up for each row of the right one. */
-  private static PhysicalPlan exchanged(
+  /**
+   * An inner or right join with its left side looked up for each row of the right one; null where
+   * the condition cannot be tested so.
+   */
+  private static @Nullable PhysicalPlan exchanged(
       PhysicalPlan.NestedLoop join, PhysicalPlan left, int correlation, int width) {
     int rightWidth = join.right().types().size();
     var outputs = new ArrayList<Expr>();
     for (int i = 0; i < width + rightWidth; i++) {
       outputs.add(new Expr.Input(i < width ? rightWidth + i : i - width, join.types().get(i)));
     }
-    // All that the condition says of both is asked again above.
-    return new PhysicalPlan.Filter(
+    // All that the condition says of both is asked again.
+    Expr condition = Objects.requireNonNull(join.condition());
+    boolean isInner = join.kind() == JoinKind.INNER;
+    Expr ofPairs = isInner ? null : Exprs.withInputs(condition, each -> outputs.get(each.index()));
+    if (!isInner && ofPairs == null) {
+      return null;
+    }
+    JoinKind kind = isInner ? JoinKind.INNER : JoinKind.LEFT;
+    var rows =
         new PhysicalPlan.Project(
             new PhysicalPlan.NestedLoop(
-                JoinKind.INNER, /* left= */ join.right(), /* right= */ left, correlation, null),
-            outputs),
-        Objects.requireNonNull(join.condition()));
+                kind, /* left= */ join.right(), /* right= */ left, correlation, ofPairs),
+            outputs);
+    return isInner ? new PhysicalPlan.Filter(rows, condition) : rows;
   }
 
   /**

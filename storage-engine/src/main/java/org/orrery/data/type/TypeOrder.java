@@ -38,6 +38,22 @@ public final class TypeOrder {
     return type.kind() == PhysicalKind.LONG && !isUnsigned(type);
   }
 
+  /** Whether a type's values are in the order of their bytes. */
+  public static boolean isBytewise(SqlType type) {
+    return type == BuiltinTypes.TEXT
+        || type == BuiltinTypes.VARCHAR
+        || type == BuiltinTypes.NAME
+        || type == BuiltinTypes.PG_NODE_TREE
+        || type == BuiltinTypes.LTREE
+        || type == BuiltinTypes.BYTEA
+        || type == BuiltinTypes.BIT
+        || type == BuiltinTypes.VARBIT
+        || type == BuiltinTypes.UUID
+        || type == BuiltinTypes.INET
+        || type == BuiltinTypes.CIDR
+        || type == BuiltinTypes.UNKNOWN;
+  }
+
   /** Orders two values of a type that are not NULL. */
   public static int compare(SqlType type, Vector a, int rowA, Vector b, int rowB) {
     if (a instanceof LongVector longs && isUnsigned(type)) {

@@ -173,6 +173,7 @@ final class IndexDefinition {
         false,
         false,
         false,
+        false,
         classOid,
         options);
   }

@@ -20,6 +20,7 @@ import org.orrery.sql.catalog.StoredKey;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.CanonicalValue;
 import org.orrery.sql.parser.ExpressionSql;
@@ -53,11 +54,17 @@ final class StoredKeyChoice {
       return !IndexLookups.isAnsweredByColumns(table, condition)
           && ChunkLayout.of(session, table).isEmpty();
     }
-    for (IndexElement element : create.elements()) {
+    boolean mayOrder = create.method() == null || create.method().equals(IndexEntry.BTREE);
+    for (IndexElement element : create.elements().reversed()) {
       ColumnEntry column = table.column(Objects.requireNonNull(element.column()));
-      if (column != null && hasOwnOrder(column, collationOf(element, column))) {
+      if (column == null) {
+        continue;
+      }
+      if (hasOwnOrder(column, collationOf(element, column))
+          || (mayOrder && OrderKeys.areIndexed(column.type().base()))) {
         return ChunkLayout.of(session, table).isEmpty();
       }
+      mayOrder &= !endsSeries(table, column);
     }
     return false;
   }
@@ -127,11 +134,12 @@ final class StoredKeyChoice {
   }
 
   /**
-   * Whether an index would find rows by an expression or by its condition, or give texts in order,
+   * Whether an index would find rows by an expression or by its condition, or give values in order,
    * if storage kept their values.
    */
   boolean lacksValues(TableEntry table, IndexEntry index) {
-    return lacksKeys(table, index) || lacksCondition(table, index);
+    return index.keys().stream().anyMatch(key -> lacksKey(table, index, key))
+        || lacksCondition(table, index);
   }
 
   private static boolean lacksCondition(TableEntry table, IndexEntry index) {
@@ -143,14 +151,12 @@ final class StoredKeyChoice {
         && !IndexLookups.isAnsweredByColumns(table, ExpressionSql.parse(condition));
   }
 
-  private boolean lacksKeys(TableEntry table, IndexEntry index) {
-    return index.keys().stream()
-        .anyMatch(
-            key ->
-                key.storedAs() == 0
-                    && (key.column() == 0
-                        ? isForLookups(table, index, key)
-                        : isForOrder(table, index, key)));
+  private boolean lacksKey(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+    if (wantsOrderKey(table, index, key)) {
+      return !key.isByOrderKey();
+    }
+    return key.storedAs() == 0
+        && (key.column() == 0 ? isForLookups(table, index, key) : isForOrder(table, index, key));
   }
 
   private IndexEntry withColumns(TableEntry table, IndexEntry index, boolean mayRewrite) {
@@ -162,6 +168,12 @@ final class StoredKeyChoice {
     int conditional = index.isUnique() && isPartial ? conditional(table, keys) : -1;
     for (int i = 0; i < keys.size(); i++) {
       IndexEntry.Key written = keys.get(i);
+      if ((mayRewrite || written.isByOrderKey()) && wantsOrderKey(table, index, written)) {
+        if (!written.isByOrderKey()) {
+          keys.set(i, written.bySortKey(false, false).byOrderKey(newColumn()));
+        }
+        continue;
+      }
       boolean isForOrder =
           (mayRewrite || written.storedAs() != 0) && isForOrder(table, index, written);
       boolean isByFields = index.isEnforced() && isByFields(table, written);
@@ -266,13 +278,43 @@ final class StoredKeyChoice {
 
   /** Whether an index needs keys to give a column's texts in order. */
   private boolean isForOrder(TableEntry table, IndexEntry index, IndexEntry.Key key) {
-    return index.method().equals(IndexEntry.BTREE)
-        && !index.isUnique()
-        && !index.isOfExclude()
-        && index.predicateSql() == null
+    return mayKeepOrder(index)
         && key.column() != 0
         && !String.valueOf(key.operatorClass()).endsWith("_pattern_ops")
         && hasOwnOrder(table.column(key.column()), key.collationOid(session.catalog(), table));
+  }
+
+  /** Whether an index needs {@link OrderKeys} to give values in order. */
+  private boolean wantsOrderKey(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+    SqlType type = IndexLookups.typeOf(table, key);
+    return mayKeepOrder(index)
+        && type != null
+        && OrderKeys.areIndexed(type.base())
+        && key.classOid() == 0
+        && !isForOrder(table, index, key)
+        && index.keys().stream()
+            .dropWhile(each -> !each.equals(key))
+            .noneMatch(
+                each -> each.column() != 0 && endsSeries(table, table.column(each.column())));
+  }
+
+  /**
+   * Whether a column is a time. The keys before it name a series, such as a set of labels, for
+   * which nobody asks in order. Their order keys would only take room.
+   */
+  private static boolean endsSeries(TableEntry table, ColumnEntry column) {
+    SqlType type = column.type().base();
+    return type == BuiltinTypes.TIMESTAMPTZ
+        || type == BuiltinTypes.TIMESTAMP
+        || type == BuiltinTypes.DATE
+        || (table.hypertable() != null && table.hypertable().timeColumn() == column.number());
+  }
+
+  private static boolean mayKeepOrder(IndexEntry index) {
+    return index.method().equals(IndexEntry.BTREE)
+        && !index.isUnique()
+        && !index.isOfExclude()
+        && index.predicateSql() == null;
   }
 
   /** The key that is NULL outside of a partial index: not the time, by which chunks are found. */

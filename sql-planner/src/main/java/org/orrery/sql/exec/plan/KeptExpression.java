@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.function.collation.OrderKeys;
 
 /**
  * An expression of an index whose values storage keeps beside the rows, so that it can look them
@@ -22,6 +23,17 @@ public record KeptExpression(int column, SqlType type, Expr value) {
    */
   public boolean is(Expr expression, IntUnaryOperator columns) {
     return isSame(expression, value, columns);
+  }
+
+  /**
+   * Whether this is the {@linkplain OrderKeys order key} of an expression.
+   *
+   * @param columns position in the table of each of the expression's inputs
+   */
+  public boolean orders(Expr expression, IntUnaryOperator columns) {
+    return value instanceof Expr.Call key
+        && OrderKeys.isKey(key.function())
+        && isSame(expression, key.arguments().getFirst(), columns);
   }
 
   /**

@@ -23,6 +23,7 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.collation.OrderKeys;
 
 /** Chains of filters and projections over one table scan, which several threads may run at once. */
 public final class Pipelines {
@@ -232,6 +233,29 @@ public final class Pipelines {
     return parts.stream().anyMatch(part -> kept(part, column) != null)
         ? new PhysicalPlan.Append(parts, plan.types(), union.choice())
         : null;
+  }
+
+  /** The position in the schema of the order keys of a chain's column; -1 for none. */
+  public static int orderKeyColumn(PhysicalPlan plan, int column) {
+    PhysicalPlan.TableScan scan = scan(plan);
+    if (scan == null || scan.indexes().kept().isEmpty()) {
+      return -1;
+    }
+    return switch (plan) {
+      case PhysicalPlan.Filter filter -> orderKeyColumn(filter.input(), column);
+      case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) ->
+          outputs.get(column) instanceof Expr.Input(int index, var _)
+              ? orderKeyColumn(input, index)
+              : orderKeyColumn(input, outputs.get(column));
+      default -> orderKeyColumn(plan, new Expr.Input(column, plan.types().get(column)));
+    };
+  }
+
+  private static int orderKeyColumn(PhysicalPlan plan, Expr value) {
+    return OrderKeys.areIndexed(value.type().base())
+        ? keptColumn(
+            new PhysicalPlan.Project(plan, List.of(Expr.Call.of(OrderKeys.FUNCTION, value))), 0)
+        : -1;
   }
 
   /** The expression of an index that a column of a chain is; null for none. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.HelpingThreads;
 import org.orrery.sql.exec.plan.SortKey;
@@ -166,7 +167,7 @@ final class RankSort {
     var first = new RowOrder(List.of(key), store.types());
     SqlType type = store.types().get(key.column());
     BitSet starts =
-        type.kind() == PhysicalKind.LONG || ValueOrder.isBytewise(type)
+        type.kind() == PhysicalKind.LONG || TypeOrder.isBytewise(type)
             ? first.runs(
                 store, type.kind() == PhysicalKind.LONG ? RUN_ROWS_MIN : STRING_RUN_ROWS_MIN)
             : null;

@@ -20,6 +20,7 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.kernel.Numerics;
 import org.orrery.sql.function.kernel.SmallNumerics;
 
@@ -73,8 +74,9 @@ final class RankedColumn {
     for (int page = 0; page < pages.length; page++) {
       pages[page] = rows.column(page, key.column());
     }
-    return OrderedBytes.suits(type)
-        ? new RankedColumn(sortKeys(type, pages, rows.rowCount(), context), key, type, 0)
+    return OrderKeys.exist(type)
+        ? new RankedColumn(
+            sortKeys(type, pages, rows.rowCount(), context), key, BuiltinTypes.BYTEA, 0)
         : of(type, pages, rows.rowCount(), key);
   }
 
@@ -84,7 +86,7 @@ final class RankedColumn {
         switch (type.kind()) {
           case LONG, DOUBLE -> !TypeOrder.isUnsigned(type);
           case NUMERIC, INTERVAL -> true;
-          case BYTES -> ValueOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR;
+          case BYTES -> TypeOrder.isBytewise(type) || type == BuiltinTypes.BPCHAR;
         };
     int scale = type.kind() == PhysicalKind.NUMERIC ? commonScale(pages, rowCount) : 0;
     return hasRanks ? new RankedColumn(pages, key, type, scale) : null;
@@ -105,7 +107,7 @@ final class RankedColumn {
           ofPage.setNull(at);
         } else {
           key.truncate(0);
-          OrderedBytes.write(type, pages[page], at, key);
+          OrderKeys.write(type, pages[page], at, key);
           ofPage.setBytes(at, key.array(), 0, key.length());
         }
       }

@@ -13,6 +13,7 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.RecordFields;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;
@@ -98,7 +99,7 @@ final class RankedFields {
 
   private static boolean isPlain(SqlType field) {
     return field.kind() != PhysicalKind.BYTES
-        || ValueOrder.isBytewise(field)
+        || TypeOrder.isBytewise(field)
         || field == BuiltinTypes.BPCHAR;
   }
 

@@ -16,6 +16,7 @@ import org.orrery.data.type.TypeOrder;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.ScalarKernel;
 import org.orrery.sql.function.StatelessContext;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.kernel.SmallNumerics;
 import org.orrery.sql.function.search.SearchOrder;
 
@@ -30,7 +31,7 @@ public interface ValueOrder {
     if (type == BuiltinTypes.TSVECTOR) {
       return SearchOrder::compareDocuments;
     }
-    if (TypeOrder.isUnsigned(type) || OrderedBytes.suits(type)) {
+    if (OrderKeys.exist(type)) {
       return (a, i, b, j) -> TypeOrder.compare(type, a, i, b, j);
     }
     return switch (type.kind()) {
@@ -58,23 +59,7 @@ public interface ValueOrder {
     if (type == BuiltinTypes.BPCHAR) {
       return (a, i, b, j) -> CharacterTypes.comparePadded((BytesVector) a, i, (BytesVector) b, j);
     }
-    return isBytewise(type) ? ValueOrder::compareBytes : byOperator(type, lessThan);
-  }
-
-  /** Whether a type's values are in the order of their bytes. */
-  static boolean isBytewise(SqlType type) {
-    return type == BuiltinTypes.TEXT
-        || type == BuiltinTypes.VARCHAR
-        || type == BuiltinTypes.NAME
-        || type == BuiltinTypes.PG_NODE_TREE
-        || type == BuiltinTypes.LTREE
-        || type == BuiltinTypes.BYTEA
-        || type == BuiltinTypes.BIT
-        || type == BuiltinTypes.VARBIT
-        || type == BuiltinTypes.UUID
-        || type == BuiltinTypes.INET
-        || type == BuiltinTypes.CIDR
-        || type == BuiltinTypes.UNKNOWN;
+    return TypeOrder.isBytewise(type) ? ValueOrder::compareBytes : byOperator(type, lessThan);
   }
 
   private static int compareBytes(Vector a, int rowA, Vector b, int rowB) {

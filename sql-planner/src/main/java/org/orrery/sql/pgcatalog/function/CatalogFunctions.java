@@ -4,6 +4,7 @@ import java.util.List;
 import org.orrery.sql.catalog.CollationEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.function.FunctionContribution;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.pgcatalog.Contributions;
@@ -54,6 +55,7 @@ public final class CatalogFunctions {
     to.add(new FunctionContribution.Own(SortKeys.FUNCTION));
     to.add(new FunctionContribution.Own(SortKeys.OF_FIELDS));
     to.add(new FunctionContribution.Own(SortKeys.OF_FIELD_TEXTS));
+    to.add(new FunctionContribution.Own(OrderKeys.FUNCTION));
     to.text(
         "pg_collation_actual_version(oid)",
         (context, a, row) -> {

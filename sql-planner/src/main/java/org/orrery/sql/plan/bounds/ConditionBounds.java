@@ -23,6 +23,7 @@ import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.CastDef;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionRegistry;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.time.ComparedTimes;
 import org.orrery.sql.function.time.InverseEdge.Unit;
@@ -277,6 +278,8 @@ public final class ConditionBounds {
         Expr all = listed(in);
         if (all != null) {
           addListed(in.operand(), all, bounds);
+        } else {
+          addListedArrays(in, bounds);
         }
       }
       case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll, var _)
@@ -388,6 +391,21 @@ public final class ConditionBounds {
     }
   }
 
+  /** There are no arrays of arrays, but their order keys make a list. */
+  private void addListedArrays(Expr.In in, List<Bound> bounds) {
+    SqlType type = in.operand().type();
+    for (KeptExpression kept : expressions) {
+      if (kept.orders(in.operand(), this::inSchema)) {
+        List<Expr> keys =
+            Each.mapped(
+                in.values(),
+                each -> Expr.Call.of(OrderKeys.FUNCTION, new Expr.Constant(each, type)));
+        SqlType list = Objects.requireNonNull(BuiltinTypes.arrayOf(kept.type()));
+        bounds.add(new Bound(kept.column(), Comparison.ANY, new Expr.ArrayOf(keys, false, list)));
+      }
+    }
+  }
+
   /** What LIKE or a regular expression with a known pattern says of a string. */
   private void addPrefix(FunctionDef function, List<Expr> operands, List<Bound> bounds) {
     if (!(operands.get(1) instanceof Expr.Constant(byte[] bytes, SqlType type))) {
@@ -426,6 +444,7 @@ public final class ConditionBounds {
       addLocal(column, comparison, value, bounds);
       return;
     }
+    addOrderKey(column, comparison, value, bounds);
     if (bare instanceof Expr.Input(int index, SqlType type)) {
       if (index < columns.size()) {
         addBound(columns.get(index), type, comparison, value, bounds);
@@ -467,9 +486,11 @@ public final class ConditionBounds {
   }
 
   private List<KeptExpression> keptAs(Expr value) {
-    return Each.kept(
-        expressions,
-        each -> each.is(value, index -> index < columns.size() ? columns.get(index) : -1));
+    return Each.kept(expressions, each -> each.is(value, this::inSchema));
+  }
+
+  private int inSchema(int input) {
+    return input < columns.size() ? columns.get(input) : -1;
   }
 
   /** What a comparison with an instant says of a date or a time without zone. */
@@ -574,23 +595,41 @@ public final class ConditionBounds {
    * What an equality says of the one form in which a unique index keeps a column's equal values.
    */
   private void addCanonical(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
-    SqlType type = column.type();
-    boolean isList = comparison == Comparison.ANY;
-    if (isList
-        ? value.type().element() != type
-        : comparison != Comparison.EQUAL || value.type() != type) {
+    if (comparison != Comparison.EQUAL && comparison != Comparison.ANY) {
       return;
     }
     for (KeptExpression kept : expressions) {
       if (kept.value() instanceof Expr.Call key
-          && SortKeys.isCanonical(key.function(), type)
-          && keptAs(Expr.Call.of(key.function(), column)).contains(kept)) {
-        Expr one = Expr.Call.of(key.function(), isList ? new Expr.Input(0, type) : value);
-        SqlType keys = Objects.requireNonNull(BuiltinTypes.arrayOf(key.type()));
-        bounds.add(
-            new Bound(
-                kept.column(), comparison, isList ? new Expr.ArrayCast(value, one, keys) : one));
+          && SortKeys.isCanonical(key.function(), column.type())
+          && kept.is(Expr.Call.of(key.function(), column), this::inSchema)) {
+        addKey(kept.column(), key.function(), column.type(), comparison, value, bounds);
       }
+    }
+  }
+
+  /** What a comparison says of the key by which an index has values in order. */
+  private void addOrderKey(Expr column, Comparison comparison, Expr value, List<Bound> bounds) {
+    for (KeptExpression kept : expressions) {
+      if (kept.orders(column, this::inSchema)) {
+        addKey(kept.column(), OrderKeys.FUNCTION, column.type(), comparison, value, bounds);
+      }
+    }
+  }
+
+  /** Bounds a column that keeps a function of a type's values, by a value or a list of them. */
+  private static void addKey(
+      int column,
+      FunctionDef key,
+      SqlType type,
+      Comparison comparison,
+      Expr value,
+      List<Bound> bounds) {
+    if (comparison == Comparison.ANY && value.type().element() == type) {
+      Expr each = Expr.Call.of(key, new Expr.Input(0, type));
+      SqlType keys = Objects.requireNonNull(BuiltinTypes.arrayOf(key.returnType()));
+      bounds.add(new Bound(column, comparison, new Expr.ArrayCast(value, each, keys)));
+    } else if (comparison != Comparison.ANY && value.type() == type) {
+      bounds.add(new Bound(column, comparison, Expr.Call.of(key, value)));
     }
   }
 

@@ -1,6 +1,8 @@
-package org.orrery.sql.exec.sort;
+package org.orrery.sql.function.collation;
 
+import java.util.List;
 import java.util.Objects;
+import org.orrery.base.error.OrreryException;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
@@ -14,30 +16,77 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RangeBound;
 import org.orrery.data.type.RangeValue;
 import org.orrery.data.type.SqlType;
+import org.orrery.data.type.TypeNames;
 import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.ScalarKernel;
+import org.orrery.sql.function.kernel.Kernels;
 import org.orrery.sql.function.search.SearchOrder;
 
 /**
- * Writes values that have parts as bytes in their order, so that a sort takes each apart only once.
+ * Writes values that storage cannot order, such as arrays and {@code jsonb}, as bytes in their
+ * order. Equal values get equal bytes. So a sort takes each value apart only once, and an index can
+ * give ranges of them.
+ *
+ * <p>Indexes keep these keys in files, so the bytes of the types that {@link #areIndexed} are
+ * fixed.
  */
-final class OrderedBytes {
+public final class OrderKeys {
 
-  private OrderedBytes() {}
+  /** The key of a value. */
+  public static final FunctionDef FUNCTION =
+      FunctionDef.internal(
+          14_963,
+          "pg_orrery_order_key",
+          List.of(BuiltinTypes.ANY),
+          BuiltinTypes.BYTEA,
+          true,
+          FunctionDef.Volatility.IMMUTABLE,
+          Kernels.typed((types, _) -> kernel(types.getFirst().base())));
 
-  /** Whether a type has such bytes. An {@code oidvector} has none: its length comes first. */
-  static boolean suits(SqlType type) {
+  private OrderKeys() {}
+
+  private static ScalarKernel kernel(SqlType type) {
+    if (!areIndexed(type)) {
+      throw OrreryException.notSupported(
+          "type " + TypeNames.format(type, -1) + " has no order key");
+    }
+    return (_, arguments, selection, count, result) -> {
+      var key = new ByteSink(64);
+      for (int i = 0; i < count; i++) {
+        int row = selection == null ? i : selection[i];
+        key.truncate(0);
+        write(type, arguments[0], row, key);
+        ((BytesVector) result).setBytes(row, key.array(), 0, key.length());
+      }
+    };
+  }
+
+  /** Whether a function is {@link #FUNCTION}. */
+  public static boolean isKey(FunctionDef function) {
+    return function.oid() == FUNCTION.oid();
+  }
+
+  /** Whether an index keeps a type's keys. Nobody asks for documents or hstores in order. */
+  public static boolean areIndexed(SqlType type) {
+    return exist(type) && type != BuiltinTypes.TSVECTOR && type != BuiltinTypes.HSTORE;
+  }
+
+  /** Whether a type has keys. An {@code oidvector} has none: its length comes first. */
+  public static boolean exist(SqlType type) {
     SqlType element = type.isArray() ? type.element() : null;
     if (element != null) {
       return type != BuiltinTypes.OIDVECTOR
           && !element.isDefined()
           && (TypeOrder.isOfLongs(element)
               || element.kind() == PhysicalKind.DOUBLE
-              || ValueOrder.isBytewise(element)
+              || TypeOrder.isBytewise(element)
               || isOfRanges(element));
     }
     return type == BuiltinTypes.JSONB
         || type == BuiltinTypes.TSVECTOR
         || type == BuiltinTypes.HSTORE
+        || TypeOrder.isUnsigned(type)
         || isOfRanges(type);
   }
 
@@ -49,9 +98,9 @@ final class OrderedBytes {
   }
 
   /** Writes a value that is not NULL. Those that can be elements end so that more may follow. */
-  static void write(SqlType type, Vector values, int row, ByteSink key) {
+  public static void write(SqlType type, Vector values, int row, ByteSink key) {
     if (values instanceof LongVector longs) {
-      key.writeLong(longs.getLong(row) ^ Long.MIN_VALUE);
+      key.writeLong(longs.getLong(row) ^ (TypeOrder.isUnsigned(type) ? 0 : Long.MIN_VALUE));
     } else if (values instanceof DoubleVector doubles) {
       key.writeLong(DoubleVector.sortable(doubles.getDouble(row)) ^ Long.MIN_VALUE);
     } else if (type.isArray()) {

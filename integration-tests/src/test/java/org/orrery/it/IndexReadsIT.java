@@ -1,0 +1,97 @@
+package org.orrery.it;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Few rows are read for a range or an order of an indexed column, whatever its type. */
+class IndexReadsIT extends HypertableSession {
+  private static final int ROWS = 30_000;
+
+  @BeforeAll
+  void load() throws SQLException {
+    execute(
+        "CREATE TABLE posts (id int, path int[], doc jsonb, span int4range, lsn pg_lsn, code"
+            + " char(8))",
+        "INSERT INTO posts SELECT n, ARRAY[n / 100, n % 100], jsonb_build_object('rank', n),"
+            + " int4range(n, n + 2), '0/0'::pg_lsn + n, left(md5(n::text), 8) FROM (SELECT i * 7919"
+            + " %% %1$d AS n FROM generate_series(1, %1$d) i) numbers".formatted(ROWS),
+        "CREATE INDEX ON posts (path)",
+        "CREATE INDEX ON posts ((doc -> 'rank'))",
+        "CREATE INDEX ON posts (span)",
+        "CREATE INDEX ON posts (lsn)",
+        "CREATE INDEX ON posts (code)",
+        "CREATE TABLE marks AS SELECT * FROM posts WHERE id % 10000 = 7",
+        "ANALYZE",
+        "CHECKPOINT");
+  }
+
+  private long number(String query) throws SQLException {
+    return Long.parseLong(requireNonNull(rows(query).getFirst().getFirst()));
+  }
+
+  private long rowsRead(String query) throws SQLException {
+    String counted =
+        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'posts'";
+    execute("BEGIN");
+    long before = number(counted);
+    execute(query);
+    long after = number(counted);
+    execute("ROLLBACK");
+    return after - before;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id FROM posts ORDER BY path LIMIT 5",
+        "SELECT id FROM posts ORDER BY doc -> 'rank' DESC, id LIMIT 5",
+        "SELECT id FROM posts WHERE span > '[900,901)' ORDER BY span LIMIT 5",
+        "SELECT id FROM posts WHERE (lsn, id) > ('0/FF', 0) ORDER BY lsn, id LIMIT 5",
+        "SELECT min(path), max(lsn) FROM posts",
+        "SELECT id FROM posts WHERE path BETWEEN '{7,1}' AND '{7,9}'",
+        "SELECT id FROM posts WHERE path IN ('{7,1}', '{200,9}')",
+        "SELECT id FROM posts WHERE doc -> 'rank' = ANY ('{5.0, 700}')",
+        "SELECT p.id FROM marks m JOIN posts p ON p.path BETWEEN m.path AND m.path || 9",
+        "SELECT (SELECT max(p.path) FROM posts p WHERE p.path < m.path) FROM marks m",
+        "SELECT p.id FROM posts p RIGHT JOIN marks m ON p.code BETWEEN m.code AND m.code"
+      })
+  void fewRowsAreRead(String query) throws SQLException {
+    assertThat(rowsRead(query)).isBetween(1L, ROWS / 100L);
+  }
+
+  @Test
+  void withoutAnIndexAllRowsAreRead() throws SQLException {
+    assertThat(rowsRead("SELECT id FROM posts ORDER BY doc LIMIT 5")).isEqualTo(ROWS);
+  }
+
+  @Test
+  void labelsOfSeriesTakeNoFurtherRoom() throws SQLException {
+    for (String table : List.of("by_texts", "by_documents")) {
+      String type = table.equals("by_texts") ? "text" : "jsonb";
+      execute(
+          "CREATE TABLE %s (time timestamptz NOT NULL, labels %s)".formatted(table, type),
+          "SELECT create_hypertable('%s', 'time')".formatted(table),
+          "CREATE INDEX ON %s (labels, time DESC)".formatted(table),
+          "INSERT INTO %s SELECT to_timestamp(i), to_jsonb('host ' || i %% 50)::%s"
+                  .formatted(table, type)
+              + " FROM generate_series(1, 20000) i");
+    }
+    execute("CHECKPOINT");
+
+    assertThat(number("SELECT hypertable_size('by_documents')"))
+        .isLessThan(number("SELECT hypertable_size('by_texts')") * 5 / 4);
+  }
+
+  @Test
+  void aPlanShowsValuesAndNotTheirKeys() throws SQLException {
+    assertThat(rows("EXPLAIN SELECT * FROM posts WHERE path BETWEEN '{7}' AND '{8}'").toString())
+        .contains("Index Cond: ((path >= '{7}'::integer[]) AND (path <= '{8}'::integer[]))");
+  }
+}
