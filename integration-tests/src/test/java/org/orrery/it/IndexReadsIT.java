@@ -55,6 +55,7 @@ class IndexReadsIT extends HypertableSession {
         "SELECT id FROM posts WHERE span > '[900,901)' ORDER BY span LIMIT 5",
         "SELECT id FROM posts WHERE (lsn, id) > ('0/FF', 0) ORDER BY lsn, id LIMIT 5",
         "SELECT min(path), max(lsn) FROM posts",
+        "SELECT p.id, m.id FROM posts p LEFT JOIN marks m USING (id) ORDER BY p.path LIMIT 5",
         "SELECT id FROM posts WHERE path BETWEEN '{7,1}' AND '{7,9}'",
         "SELECT id FROM posts WHERE path IN ('{7,1}', '{200,9}')",
         "SELECT id FROM posts WHERE doc -> 'rank' = ANY ('{5.0, 700}')",

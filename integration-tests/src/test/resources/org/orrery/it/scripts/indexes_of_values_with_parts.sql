@@ -327,3 +327,43 @@ select id from late where route < '{0,-1990}' order by route;
 --> (id int4)
 --> 1
 --> 3996
+-- Joins, groups and distinct rows in such an order
+select l.id, c.id from late l left join copied c using (id) order by l.route desc, l.id limit 3;
+--> (id int4, id int4)
+--> 16 | 16
+--> 34 | 34
+--> 52 | 52
+select l.id, c.id from late l full join copied c using (id) order by c.route nulls first, l.id desc limit 2;
+--> (id int4, id int4)
+--> 4000 | NULL
+--> 3998 | NULL
+select distinct on (route[1]) id from late order by route[1], route limit 3;
+--> (id int4)
+--> 1
+--> 3996
+--> 3998
+select distinct on (floats) id from posts order by floats, id desc limit 4;
+--> (id int4)
+--> 2988
+--> 2998
+--> 2993
+--> 3000
+select count(*) from posts group by floats order by floats desc limit 3;
+--> (count int8)
+--> 4
+--> 200
+--> 200
+select count(*) from (select from posts order by floats fetch first 1 row with ties) tied;
+--> (count int8)
+--> 200
+select id from late order by route limit 2 for update;
+--> (id int4)
+--> 1
+--> 3996
+select route from late union all select route from copied order by 1 limit 2;
+--> (route _int4)
+--> {-50,100}
+--> {-50,200}
+select array_agg(id) from (select id from late order by route desc limit 3) last;
+--> (array_agg _int4)
+--> {16,34,52}

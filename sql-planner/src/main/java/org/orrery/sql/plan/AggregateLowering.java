@@ -29,6 +29,7 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.collation.CollatedFunctions;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.OuterValues;
 import org.orrery.sql.rule.PlanContext;
@@ -105,8 +106,8 @@ final class AggregateLowering {
   }
 
   /**
-   * {@code min} and {@code max} of texts over the first rows in the order of their lower case or of
-   * their collation's sort keys, where indexes have that order. NULLs come last.
+   * {@code min} and {@code max} over the first rows in the order of the values' lower case, sort
+   * keys or order keys, where indexes have that order. NULLs come last.
    */
   private PhysicalPlan.HashAggregate overFoldedEdges(PhysicalPlan.HashAggregate plan) {
     PhysicalPlan input = plan.input();
@@ -138,10 +139,14 @@ final class AggregateLowering {
     return new PhysicalPlan.HashAggregate(rows, plan.keys(), plan.groupingSets(), plan.calls());
   }
 
-  /** What {@code min} or {@code max} orders texts by, if not by their bytes; else null. */
+  /** What {@code min} or {@code max} orders values by, if not by their bytes; else null. */
   private @Nullable Expr edgeKey(org.orrery.sql.exec.plan.AggregateCall call, PhysicalPlan input) {
     if (call.type() == BuiltinTypes.CITEXT && isOfEdge(call.function())) {
       return context.compared(new Expr.Input(call.arguments().getFirst(), call.type()));
+    }
+    if (OrderKeys.areIndexed(call.type()) && isOfEdge(call.function())) {
+      return Expr.Call.of(
+          OrderKeys.FUNCTION, new Expr.Input(call.arguments().getFirst(), call.type()));
     }
     PhysicalPlan.TableScan scan =
         Pipelines.scan(

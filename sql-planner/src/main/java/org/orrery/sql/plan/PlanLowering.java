@@ -381,7 +381,11 @@ final class PlanLowering {
     List<SqlType> types = new ArrayList<>(types(sort.getRowType()));
     List<Integer> columns = sort.getCollation().getKeys();
     List<Expr> values =
-        Each.mapped(columns, i -> context.compared(new Expr.Input(input.column(i), types.get(i))));
+        Each.mapped(
+            columns,
+            i ->
+                context.compared(
+                    SortedValues.of(input.plan(), new Expr.Input(input.column(i), types.get(i)))));
     KeyColumns keyed = KeyColumns.of(input.plan(), values);
     columns.forEach(i -> types.set(i, values.get(columns.indexOf(i)).type()));
     List<SortKey> keys =

@@ -171,9 +171,7 @@ final class EdgeRows implements Operator {
   private static @Nullable SortKey key(AggregateCall call, PhysicalPlan input) {
     FirstOfKeys.Edge edge = FirstOfKeys.edge(call);
     // Columns of these types are compared without a function.
-    return edge.column() >= 0
-            && (OrderedScanOperator.mayOrder(input.types().get(edge.column()))
-                || Pipelines.orderKeyColumn(input, edge.column()) >= 0)
+    return edge.column() >= 0 && OrderedScanOperator.mayOrder(input.types().get(edge.column()))
         ? new SortKey(edge.column(), call.function(), edge.isLast(), false)
         : null;
   }

@@ -23,7 +23,6 @@ import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.function.collation.OrderKeys;
 
 /** Chains of filters and projections over one table scan, which several threads may run at once. */
 public final class Pipelines {
@@ -235,29 +234,6 @@ public final class Pipelines {
         : null;
   }
 
-  /** The position in the schema of the order keys of a chain's column; -1 for none. */
-  public static int orderKeyColumn(PhysicalPlan plan, int column) {
-    PhysicalPlan.TableScan scan = scan(plan);
-    if (scan == null || scan.indexes().kept().isEmpty()) {
-      return -1;
-    }
-    return switch (plan) {
-      case PhysicalPlan.Filter filter -> orderKeyColumn(filter.input(), column);
-      case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) ->
-          outputs.get(column) instanceof Expr.Input(int index, var _)
-              ? orderKeyColumn(input, index)
-              : orderKeyColumn(input, outputs.get(column));
-      default -> orderKeyColumn(plan, new Expr.Input(column, plan.types().get(column)));
-    };
-  }
-
-  private static int orderKeyColumn(PhysicalPlan plan, Expr value) {
-    return OrderKeys.areIndexed(value.type().base())
-        ? keptColumn(
-            new PhysicalPlan.Project(plan, List.of(Expr.Call.of(OrderKeys.FUNCTION, value))), 0)
-        : -1;
-  }
-
   /** The expression of an index that a column of a chain is; null for none. */
   static @Nullable KeptExpression kept(PhysicalPlan plan, int column) {
     if (plan instanceof PhysicalPlan.Filter filter) {
@@ -281,6 +257,11 @@ public final class Pipelines {
       if (kept.is(outputs.get(column), inSchema)) {
         return kept;
       }
+    }
+    // A sort's key may be made of a value that is computed itself.
+    if (input instanceof PhysicalPlan.Project(PhysicalPlan below, List<Expr> values)) {
+      Expr whole = Exprs.withInputs(outputs.get(column), each -> values.get(each.index()));
+      return whole == null ? null : kept(new PhysicalPlan.Project(below, List.of(whole)), 0);
     }
     return null;
   }

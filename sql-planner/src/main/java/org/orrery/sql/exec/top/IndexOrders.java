@@ -13,7 +13,6 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
@@ -88,14 +87,9 @@ final class IndexOrders {
       }
       SqlType type = sort.types().get(key.column());
       List<Expr> pair = List.of(new Expr.Input(key.column(), type), new Expr.Constant(value, type));
-      int stored = column(sort.input(), scan, key);
-      Expr wanted =
-          stored == scan.columns().get(column)
-              ? pair.getLast()
-              : Expr.Call.of(OrderKeys.FUNCTION, pair.getLast());
       bounds.add(
           new PhysicalPlan.TableScan.Bound(
-              stored, PhysicalPlan.TableScan.Comparison.EQUAL, wanted));
+              scan.columns().get(column), PhysicalPlan.TableScan.Comparison.EQUAL, pair.getLast()));
       conditions.add(new Expr.Not(new Expr.Call(key.lessThan(), pair, BuiltinTypes.BOOL)));
       conditions.add(
           new Expr.Not(new Expr.Call(key.lessThan(), pair.reversed(), BuiltinTypes.BOOL)));
@@ -164,8 +158,7 @@ final class IndexOrders {
 
   /** Whether a walk through the index meets a key's values in its order. */
   private boolean isAlong(SortKey key, @Nullable SortKey first) {
-    return (OrderedScanOperator.mayOrder(types.get(key.column()))
-            || Pipelines.orderKeyColumn(sort.input(), key.column()) >= 0)
+    return OrderedScanOperator.mayOrder(types.get(key.column()))
         && (first == null || !isAgainstNulls(key));
   }
 
@@ -184,10 +177,6 @@ final class IndexOrders {
 
   /** The same for a key of any chain over a scan. */
   static int column(PhysicalPlan chain, PhysicalPlan.TableScan scan, SortKey key) {
-    int ordering = Pipelines.orderKeyColumn(chain, key.column());
-    if (ordering >= 0) {
-      return ordering;
-    }
     int column = Pipelines.scanColumn(chain, key.column());
     return column < 0 ? Pipelines.keptColumn(chain, key.column()) : scan.columns().get(column);
   }
