@@ -264,12 +264,12 @@ select id, thread from posts order by thread, path desc, id limit 3;
 --> 998 | {-2}
 --> 2495 | {-2}
 --> 2834 | {-2}
-alter table posts alter path type numeric[];
-select id, path from posts where path >= '{30,6}' order by path, id limit 3;
---> (id int4, path _numeric)
---> 1126 | {30,6}
---> 2407 | {30,6}
---> 272 | {30,6,2}
+alter table posts alter path type interval[] using array[path[1] * interval '1 day'];
+select id, path from posts where path >= '{1 mon}' order by path, id limit 3;
+--> (id int4, path _interval)
+--> 28 | {"30 days"}
+--> 89 | {"30 days"}
+--> 150 | {"30 days"}
 alter table posts rename doc to document;
 begin;
 insert into posts (id, document) values (4000, '{"n": 1e30}');

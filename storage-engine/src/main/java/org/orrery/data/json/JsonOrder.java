@@ -1,6 +1,5 @@
 package org.orrery.data.json;
 
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.orrery.data.json.JsonValue.JsonNull;
 import org.orrery.data.json.JsonValue.JsonNumber;
 import org.orrery.data.json.JsonValue.JsonObject;
 import org.orrery.data.json.JsonValue.JsonString;
+import org.orrery.data.number.DecimalKeys;
 
 /** The order and equality of jsonb values, which are kept as canonical text. */
 public final class JsonOrder {
@@ -124,7 +124,7 @@ public final class JsonOrder {
     switch (value) {
       case JsonNull _ -> {}
       case JsonString(var text) -> write(text, key);
-      case JsonNumber(var number) -> write(number.value(), key);
+      case JsonNumber(var number) -> DecimalKeys.write(number.value(), key);
       case JsonBoolean(var isTrue) -> key.writeByte(isTrue ? 1 : 0);
       case JsonArray(var elements) -> {
         key.writeInt(elements.size());
@@ -146,25 +146,6 @@ public final class JsonOrder {
   private static void write(String text, ByteSink key) {
     key.writeString(text);
     key.writeByte(0);
-  }
-
-  /** The sign, then the magnitude and the digits, which are inverted below zero. */
-  private static void write(BigDecimal number, ByteSink key) {
-    key.writeByte(number.signum() + 1);
-    if (number.signum() == 0) {
-      return;
-    }
-    int inverted = number.signum() < 0 ? -1 : 0;
-    key.writeInt((number.precision() - number.scale()) ^ Integer.MIN_VALUE ^ inverted);
-    String digits = number.unscaledValue().abs().toString();
-    int end = digits.length();
-    while (digits.charAt(end - 1) == '0') {
-      end--;
-    }
-    for (int i = 0; i < end; i++) {
-      key.writeByte(digits.charAt(i) ^ inverted);
-    }
-    key.writeByte(inverted);
   }
 
   private static boolean has(BytesVector texts, int row, char character) {

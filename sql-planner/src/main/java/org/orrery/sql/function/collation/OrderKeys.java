@@ -1,16 +1,21 @@
 package org.orrery.sql.function.collation;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.DoubleVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Numeric;
+import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.json.JsonOrder;
+import org.orrery.data.number.DecimalKeys;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RangeBound;
@@ -80,21 +85,22 @@ public final class OrderKeys {
           && !element.isDefined()
           && (TypeOrder.isOfLongs(element)
               || element.kind() == PhysicalKind.DOUBLE
+              || element == BuiltinTypes.NUMERIC
               || TypeOrder.isBytewise(element)
               || isOfRanges(element));
     }
     return type == BuiltinTypes.JSONB
         || type == BuiltinTypes.TSVECTOR
         || type == BuiltinTypes.HSTORE
+        || type == BuiltinTypes.TIMETZ
         || TypeOrder.isUnsigned(type)
         || isOfRanges(type);
   }
 
-  /** Whether a type is a built-in range or multirange of integers or times. */
+  /** Whether a type is a built-in range or multirange. */
   private static boolean isOfRanges(SqlType type) {
     return (type.variety() == SqlType.Variety.RANGE || type.variety() == SqlType.Variety.MULTIRANGE)
-        && !type.isDefined()
-        && TypeOrder.isOfLongs(type.boundType());
+        && !type.isDefined();
   }
 
   /** Writes a value that is not NULL. Those that can be elements end so that more may follow. */
@@ -103,6 +109,10 @@ public final class OrderKeys {
       key.writeLong(longs.getLong(row) ^ (TypeOrder.isUnsigned(type) ? 0 : Long.MIN_VALUE));
     } else if (values instanceof DoubleVector doubles) {
       key.writeLong(DoubleVector.sortable(doubles.getDouble(row)) ^ Long.MIN_VALUE);
+    } else if (values instanceof NumericVector numerics) {
+      writeNumeric(numerics.getNumeric(row), key);
+    } else if (type == BuiltinTypes.TIMETZ) {
+      writeZonedTime((BytesVector) values, row, key);
     } else if (type.isArray()) {
       writeArray(
           ArrayValue.read(Objects.requireNonNull(type.element()), (BytesVector) values, row), key);
@@ -143,13 +153,39 @@ public final class OrderKeys {
   }
 
   private static void writeBound(RangeBound bound, ByteSink key) {
-    if (bound.value() instanceof Long value) {
-      key.writeByte(2);
-      key.writeLong(value ^ Long.MIN_VALUE);
-      key.writeByte(bound.isInclusive() == bound.isLower() ? 0 : 1);
-    } else {
+    if (bound.value() == null) {
       key.writeByte(bound.isLower() ? 1 : 3);
+      return;
     }
+    key.writeByte(2);
+    if (bound.value() instanceof Numeric value) {
+      writeNumeric(value, key);
+    } else {
+      key.writeLong((Long) bound.value() ^ Long.MIN_VALUE);
+    }
+    key.writeByte(bound.isInclusive() == bound.isLower() ? 0 : 1);
+  }
+
+  private static void writeNumeric(Numeric value, ByteSink key) {
+    key.writeByte(
+        switch (value.kind()) {
+          case NEGATIVE_INFINITY -> 0;
+          case FINITE -> 1;
+          case INFINITY -> 2;
+          case NAN -> 3;
+        });
+    if (value.isFinite()) {
+      DecimalKeys.write(value.value(), key);
+    }
+  }
+
+  /** By the time in UTC, then by the zone. */
+  private static void writeZonedTime(BytesVector times, int row, ByteSink key) {
+    var time = ByteBuffer.wrap(times.data(), times.offsets()[row], times.lengths()[row]);
+    long micros = time.getLong();
+    int secondsWest = time.getInt();
+    key.writeLong((micros + TimeUnit.SECONDS.toMicros(secondsWest)) ^ Long.MIN_VALUE);
+    key.writeInt(secondsWest ^ Integer.MIN_VALUE);
   }
 
   /** A zero ends the string; its own bytes 0 and 1 follow a 1. */
