@@ -36,9 +36,10 @@ class IndexReadsIT extends HypertableSession {
     return Long.parseLong(requireNonNull(rows(query).getFirst().getFirst()));
   }
 
-  private long rowsRead(String query) throws SQLException {
+  private long rowsRead(String table, String query) throws SQLException {
     String counted =
-        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'posts'";
+        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = '%s'"
+            .formatted(table);
     execute("BEGIN");
     long before = number(counted);
     execute(query);
@@ -64,12 +65,12 @@ class IndexReadsIT extends HypertableSession {
         "SELECT p.id FROM posts p RIGHT JOIN marks m ON p.code BETWEEN m.code AND m.code"
       })
   void fewRowsAreRead(String query) throws SQLException {
-    assertThat(rowsRead(query)).isBetween(1L, ROWS / 100L);
+    assertThat(rowsRead("posts", query)).isBetween(1L, ROWS / 100L);
   }
 
   @Test
   void withoutAnIndexAllRowsAreRead() throws SQLException {
-    assertThat(rowsRead("SELECT id FROM posts ORDER BY doc LIMIT 5")).isEqualTo(ROWS);
+    assertThat(rowsRead("posts", "SELECT id FROM posts ORDER BY doc LIMIT 5")).isEqualTo(ROWS);
   }
 
   @Test
@@ -88,6 +89,22 @@ class IndexReadsIT extends HypertableSession {
 
     assertThat(number("SELECT hypertable_size('by_documents')"))
         .isLessThan(number("SELECT hypertable_size('by_texts')") * 5 / 4);
+  }
+
+  @Test
+  void theNewestRowOfEachLabelIsFoundBesideAnIndexInTheirOrder() throws SQLException {
+    String newest = "SELECT DISTINCT ON (labels) time FROM metrics ORDER BY labels, time DESC";
+    execute(
+        "CREATE TABLE metrics (time int NOT NULL, labels jsonb)",
+        "SELECT create_hypertable('metrics', by_range('time', 100000))",
+        "CREATE INDEX ON metrics (labels, time DESC)",
+        "CREATE INDEX ON metrics (labels)",
+        "INSERT INTO metrics SELECT i, to_jsonb(i %% 50) FROM generate_series(1, %d) i"
+            .formatted(ROWS),
+        "CHECKPOINT");
+
+    assertThat(rows(newest)).hasSize(50).first().isEqualTo(List.of(String.valueOf(ROWS)));
+    assertThat(rowsRead("metrics", newest)).isBetween(50L, ROWS / 100L);
   }
 
   @Test

@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
-import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.DistinctOnRel;
@@ -58,6 +57,7 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.plan.bounds.PartitionPruning;
 import org.orrery.sql.rule.CorrelatedRows;
 import org.orrery.sql.rule.LogicalOptimizer;
@@ -398,9 +398,13 @@ final class PlanLowering {
     var all = new ArrayList<>(keys);
     if (input instanceof PhysicalPlan.Project(var _, List<Expr> outputs)) {
       for (int key : keys) {
-        int compared = outputs.indexOf(context.compared(outputs.get(key)));
-        if (compared >= 0 && input.types().get(key) == BuiltinTypes.CITEXT) {
-          all.add(compared);
+        Expr value = outputs.get(key);
+        Expr computed =
+            OrderKeys.areIndexed(value.type())
+                ? Expr.Call.of(OrderKeys.FUNCTION, value)
+                : context.compared(value);
+        if (!computed.equals(value) && outputs.contains(computed)) {
+          all.add(outputs.indexOf(computed));
         }
       }
     }

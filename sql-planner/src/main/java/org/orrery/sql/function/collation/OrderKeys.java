@@ -53,8 +53,7 @@ public final class OrderKeys {
 
   private static ScalarKernel kernel(SqlType type) {
     if (!areIndexed(type)) {
-      throw OrreryException.notSupported(
-          "type " + TypeNames.format(type, -1) + " has no order key");
+      throw OrreryException.notSupported("type %s has no order key", TypeNames.format(type, -1));
     }
     return (_, arguments, selection, count, result) -> {
       var key = new ByteSink(64);
