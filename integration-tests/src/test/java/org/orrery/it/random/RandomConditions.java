@@ -110,6 +110,9 @@ public final class RandomConditions {
             .formatted(dice.any("", "LEFT", "RIGHT"), pair, condition(ofFew, 2)),
         "SELECT sum(id) FROM few WHERE %sEXISTS (SELECT FROM many%s AND %s)"
             .formatted(dice.any("", "NOT "), where, pair),
+        "SELECT sum(id) FROM many WHERE %s%s%s (SELECT %s FROM few WHERE %s)"
+            .formatted(
+                column, comparison(), dice.any("ANY", "ALL"), ofFew.get(place).name, test(ofFew)),
         "SELECT (SELECT id FROM many%s AND %s%s1) FROM few ORDER BY id"
             .formatted(where, pair, page));
   }

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.KeyedRows;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.plan.ColumnNeeds.Need;
 import org.orrery.sql.rule.PlanContext;
 
@@ -41,8 +42,10 @@ final class DecidingRows {
   /** For a subquery that runs once. {@code x <> ANY} needs any two values and the NULL. */
   PhysicalPlan of(PhysicalPlan plan) {
     SqlType column = plan.types().getFirst();
-    boolean isUnequal = context.isInequality(operator) && comparesAs(column);
-    if ((extreme == Need.NONE && !isUnequal) || !ScanOrder.isKept(column)) {
+    // These types are compared only with themselves.
+    boolean hasOrderKeys = OrderKeys.areIndexed(column);
+    boolean isUnequal = context.isInequality(operator) && (hasOrderKeys || comparesAs(column));
+    if ((extreme == Need.NONE && !isUnequal) || !(hasOrderKeys || ScanOrder.isRanged(column))) {
       return plan;
     }
     var key =
