@@ -42,10 +42,18 @@ final class DecidingRows {
   /** For a subquery that runs once. {@code x <> ANY} needs any two values and the NULL. */
   PhysicalPlan of(PhysicalPlan plan) {
     SqlType column = plan.types().getFirst();
-    // These types are compared only with themselves.
-    boolean hasOrderKeys = OrderKeys.areIndexed(column);
-    boolean isUnequal = context.isInequality(operator) && (hasOrderKeys || comparesAs(column));
-    if ((extreme == Need.NONE && !isUnequal) || !(hasOrderKeys || ScanOrder.isRanged(column))) {
+    // An operator for all arrays, ranges or enums compares two values of one type.
+    boolean isOwn =
+        comparesAs(column)
+            || operator.argumentTypes().getFirst().variety() == SqlType.Variety.PSEUDO;
+    boolean isUnequal = context.isInequality(operator) && isOwn;
+    boolean isSorted =
+        ScanOrder.isRanged(column)
+            || (isOwn
+                && (OrderKeys.areIndexed(column)
+                    || column == BuiltinTypes.BPCHAR
+                    || column == BuiltinTypes.CITEXT));
+    if ((extreme == Need.NONE && !isUnequal) || !isSorted) {
       return plan;
     }
     var key =
