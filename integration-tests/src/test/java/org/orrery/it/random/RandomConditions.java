@@ -34,7 +34,7 @@ public final class RandomConditions {
     this.dice = new Dice(seed * 0x9E3779B97F4A7C15L);
     for (int i = 0; i < COLUMNS; i++) {
       ComparedType type =
-          ComparedType.ALL.get(Math.floorMod(seed + 8 * i, ComparedType.ALL.size()));
+          ComparedType.ALL.get(Math.floorMod(seed + 8L * i, ComparedType.ALL.size()));
       ofMany.add(column("many", "m" + i, type));
       ofFew.add(column("few", "f" + i, dice.any(type.relatives())));
     }
