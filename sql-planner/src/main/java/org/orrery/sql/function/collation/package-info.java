@@ -3,7 +3,8 @@
  *
  * <p>Storage and operators know only the order of bytes. Under any other collation the binder
  * compares, sorts and groups {@linkplain org.orrery.sql.function.collation.SortKeys sort keys} in
- * the place of texts, so no statistic or index of a text is ever used for the wrong order.
+ * the place of texts, so no statistic or index of a text is ever used for the wrong order. {@link
+ * org.orrery.sql.function.collation.OrderKeys} are such bytes for arrays, ranges and jsonb.
  */
 @NullMarked
 package org.orrery.sql.function.collation;
