@@ -89,7 +89,7 @@ public final class BlockPruner {
    * @param candidates a bit for each block of the page
    */
   void prune(ColumnStatistics statistics, long[] candidates) {
-    if (statistics.isAscending()) {
+    if (statistics.isAscending() && !wantsNull) {
       int blocks = statistics.minima().capacity();
       if (listed > 1 && listed <= blocks / BLOCKS_PER_SEARCH) {
         keepListed(statistics, blocks, candidates);
@@ -98,6 +98,9 @@ public final class BlockPruner {
       int first = first(statistics.maxima(), 0, blocks);
       clear(candidates, 0, first);
       clear(candidates, end(statistics.minima(), 0, blocks), blocks);
+      if (listed < 0) {
+        return;
+      }
     }
     for (int word = 0; word < candidates.length; word++) {
       for (long bits = candidates[word]; bits != 0; bits &= bits - 1) {
@@ -162,6 +165,27 @@ public final class BlockPruner {
     }
     return (wanted.isNull(0) || PlainOrder.compare(wanted, 0, values, row) <= 0)
         && (wanted.isNull(1) || PlainOrder.compare(wanted, 1, values, row) >= 0);
+  }
+
+  /**
+   * Whether a value may be wanted that lies strictly between a row of two vectors. Without a
+   * vector, that end is open.
+   */
+  boolean wantsBetween(@Nullable Vector lows, @Nullable Vector highs, int row) {
+    if (lows instanceof LongVector low
+        && highs instanceof LongVector high
+        && high.getLong(row) - low.getLong(row) == 1) {
+      return false;
+    }
+    if (listed >= 0) {
+      int next = lows == null ? 0 : firstFrom(lows, row);
+      if (lows != null && next < listed && PlainOrder.compare(wanted, next, lows, row) == 0) {
+        next++;
+      }
+      return next < listed && (highs == null || PlainOrder.compare(wanted, next, highs, row) < 0);
+    }
+    return (lows == null || wanted.isNull(1) || PlainOrder.compare(wanted, 1, lows, row) > 0)
+        && (highs == null || wanted.isNull(0) || PlainOrder.compare(wanted, 0, highs, row) < 0);
   }
 
   /** The first of the ascending values {@code [from, to)}, NULLs last, that may be wanted. */

@@ -1,5 +1,6 @@
 package org.orrery.storage.segment;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -39,6 +40,18 @@ public record SegmentMeta(
   /** Whether a column is part of the sort key. */
   public boolean isSortedBy(int columnId) {
     return sortColumns.stream().anyMatch(each -> each.columnId() == columnId);
+  }
+
+  /** The first columns of the sort key that ascend with NULLs last. */
+  public List<Integer> ascendingIds() {
+    var ids = new ArrayList<Integer>(sortColumns.size());
+    for (SortColumn each : sortColumns) {
+      if (each.isDescending() || each.isNullsFirst()) {
+        break;
+      }
+      ids.add(each.columnId());
+    }
+    return ids;
   }
 
   /** This identity with another order and time dimension. */

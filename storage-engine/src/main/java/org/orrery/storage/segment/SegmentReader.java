@@ -198,16 +198,6 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /**
-   * Clears the bits of the blocks [page × 1,024, (page + 1) × 1,024) in which no row of the column
-   * is wanted.
-   *
-   * @param candidates a bit for each block of the page
-   */
-  public void prune(int column, int page, BlockPruner pruner, long[] candidates) {
-    pruner.prune(boundsOf(column, page * SegmentFormat.PAGE_BLOCKS_MAX), candidates);
-  }
-
-  /**
    * The statistics in which a block is entry {@code block % 1024}. Where rows are sorted by the
    * column, they bound long strings too.
    */

@@ -168,7 +168,7 @@ class SegmentTest {
   private static int kept(SegmentReader reader, Vector[] vectors, ColumnRange range) {
     long[] candidates = {-1L, -1L >>> (128 - reader.blockCount())};
     PhysicalKind kind = COLUMNS.get(range.column()).kind();
-    reader.prune(range.column(), 0, BlockPruner.of(range, kind), candidates);
+    BlockPruner.of(range, kind).prune(reader.boundsOf(range.column(), 0), candidates);
     Vector bounds = Vector.allocate(kind, 2);
     bounds.set(0, range.low());
     bounds.set(1, range.high());

@@ -6,7 +6,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.manifest.SegmentFile;
-import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.SegmentMeta;
 
 /**
@@ -50,7 +50,7 @@ final class DamagedRows implements SealedRows {
   }
 
   @Override
-  public void prune(int columnId, int page, BlockPruner pruner, long[] candidates) {
+  public ColumnStatistics pageOf(int columnId, int block) {
     throw error();
   }
 

@@ -10,7 +10,7 @@ import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.SealedPiece;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.manifest.SegmentFile;
-import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.SegmentHandle;
 import org.orrery.storage.segment.SegmentMeta;
 
@@ -175,8 +175,8 @@ public final class OnDemandRows implements SealedRows {
   }
 
   @Override
-  public void prune(int columnId, int page, BlockPruner pruner, long[] candidates) {
-    rows().prune(columnId, page, pruner, candidates);
+  public ColumnStatistics pageOf(int columnId, int block) {
+    return rows().pageOf(columnId, block);
   }
 
   @Override

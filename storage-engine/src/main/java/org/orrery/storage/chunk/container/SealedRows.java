@@ -11,14 +11,14 @@ import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.row.RowVersions;
-import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.BlockPages;
 import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SegmentMeta;
 
 /**
  * A sealed file's rows, block by block. Immutable; each cursor opens its own, see {@link #open}.
  */
-public interface SealedRows {
+public interface SealedRows extends BlockPages {
 
   /** Rows, in blocks of 1,024 except the last. */
   int rowCount();
@@ -28,14 +28,6 @@ public interface SealedRows {
 
   /** The statistics of a block, for a column that the file has; null without any. Any thread. */
   @Nullable BlockStatistics statistics(int columnId, int block);
-
-  /**
-   * Clears the bits of blocks of a column the file has in which no row is wanted. Any thread.
-   *
-   * @param page blocks [page × 1,024, (page + 1) × 1,024)
-   * @param candidates a bit for each block of the page
-   */
-  void prune(int columnId, int page, BlockPruner pruner, long[] candidates);
 
   /** Commits of the rows as the file has them; null when it says that all snapshots see them. */
   @Nullable RowVersions storedVersions();

@@ -26,7 +26,6 @@ import org.orrery.storage.codec.RemoteBytes;
 import org.orrery.storage.manifest.AtomicFiles;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
-import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.BlockStats;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DerivedBlocks;
@@ -91,26 +90,12 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
         page.nullCount(entry), page.minima().get(entry), page.maxima().get(entry));
   }
 
-  private ColumnStatistics pageOf(int columnId, int block) {
+  @Override
+  public ColumnStatistics pageOf(int columnId, int block) {
     try {
       return segment.boundsOf(segment.columnIndex(columnId), block);
     } catch (OrreryException e) {
       return afterRepair(e, () -> segment.boundsOf(segment.columnIndex(columnId), block));
-    }
-  }
-
-  @Override
-  public void prune(int columnId, int page, BlockPruner pruner, long[] candidates) {
-    try {
-      segment.prune(segment.columnIndex(columnId), page, pruner, candidates);
-    } catch (OrreryException e) {
-      boolean _ =
-          afterRepair(
-              e,
-              () -> {
-                segment.prune(segment.columnIndex(columnId), page, pruner, candidates);
-                return true;
-              });
     }
   }
 

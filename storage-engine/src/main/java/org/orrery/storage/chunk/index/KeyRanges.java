@@ -1,11 +1,11 @@
 package org.orrery.storage.chunk.index;
 
+import static org.orrery.storage.segment.SegmentFormat.PAGE_BLOCKS_MAX;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.orrery.data.BytesVector;
-import org.orrery.data.LongVector;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
@@ -13,7 +13,10 @@ import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.UniqueKey;
+import org.orrery.storage.hot.VersionRuns;
+import org.orrery.storage.segment.BlockPages;
 import org.orrery.storage.segment.BlockPruner;
+import org.orrery.storage.segment.SortedBlocks;
 
 /**
  * What a scan wants of an index: ranges of its first columns, all but the last of them single
@@ -268,6 +271,25 @@ public record KeyRanges(
   }
 
   /**
+   * The blocks of a page that may have wanted rows, as bits.
+   *
+   * @param blockCount of the whole file
+   * @param sortedCount by so many of the index's columns each block ascends
+   */
+  public long[] candidates(BlockPages pages, int page, int blockCount, int sortedCount) {
+    var candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
+    VersionRuns.setRange(
+        candidates, 0, Math.min(PAGE_BLOCKS_MAX, blockCount - page * PAGE_BLOCKS_MAX));
+    for (int i = 0; i < columns.size(); i++) {
+      pages.prune(columns.get(i).columnId(), page, pruners.get(i), candidates);
+    }
+    if (sortedCount > 1) {
+      new SortedBlocks(pages, index.subList(0, sortedCount)).prune(page, pruners, candidates);
+    }
+    return candidates;
+  }
+
+  /**
    * The rows of a block among which the wanted ones are.
    *
    * @param sorted the last of the columns in whose order these rows are
@@ -290,9 +312,7 @@ public record KeyRanges(
       while (pruner.wantsNull() && from < to && !keys[i].isNull(from)) {
         from++;
       }
-      // Equal values of other kinds, such as 0 and -0, may be sorted apart.
-      boolean areAlike = keys[i] instanceof LongVector || keys[i] instanceof BytesVector;
-      if (i + 1 == sortedCount || !areAlike) {
+      if (i + 1 == sortedCount || !SortedBlocks.ordersNext(keys[i])) {
         return new Stretch(from, to, i);
       }
     }

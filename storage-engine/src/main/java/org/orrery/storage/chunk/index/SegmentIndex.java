@@ -18,9 +18,9 @@ import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
+import org.orrery.storage.segment.BlockPages;
 import org.orrery.storage.segment.ColumnStatistics;
 import org.orrery.storage.segment.DecoderPool;
 import org.orrery.storage.segment.SegmentColumn;
@@ -295,6 +295,7 @@ public final class SegmentIndex {
     private final int @Nullable [] among;
     private final int[] columns;
     private final Vector[] keys;
+    private final int sortedCount;
     private final DecoderPool decoders;
     private int[] found = new int[16];
     private int count;
@@ -312,15 +313,17 @@ public final class SegmentIndex {
       this.limit = limit;
       columns = new int[wanted.columns().size()];
       keys = new Vector[columns.length];
+      // Runs begin with a block, so that each is sorted. Spans are sorted by their beginnings
+      // alone.
+      sortedCount = TermKind.of(wanted.index()) == null ? keys.length : 1;
       for (int i = 0; i < columns.length; i++) {
         columns[i] = reader.columnIndex(wanted.columns().get(i).columnId());
       }
     }
 
     @Nullable WantedRows run() {
-      int blocks = reader.blockCount();
-      for (int first = 0; first < blocks; first += PAGE_BLOCKS_MAX) {
-        if (!inPage(first / PAGE_BLOCKS_MAX, Math.min(PAGE_BLOCKS_MAX, blocks - first))) {
+      for (int page = 0; page * PAGE_BLOCKS_MAX < reader.blockCount(); page++) {
+        if (!inPage(page)) {
           return null;
         }
       }
@@ -328,12 +331,9 @@ public final class SegmentIndex {
     }
 
     /** False when there are too many. */
-    private boolean inPage(int page, int blocks) {
-      var candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
-      VersionRuns.setRange(candidates, 0, blocks);
-      for (int i = 0; i < columns.length; i++) {
-        reader.prune(columns[i], page, wanted.pruners().get(i), candidates);
-      }
+    private boolean inPage(int page) {
+      BlockPages pages = (id, block) -> reader.boundsOf(reader.columnIndex(id), block);
+      long[] candidates = wanted.candidates(pages, page, reader.blockCount(), sortedCount);
       int left = 0;
       for (long word : candidates) {
         left += Long.bitCount(word);
@@ -358,9 +358,6 @@ public final class SegmentIndex {
         keys[i] = reader.lookUp(columns[i], block, decoders);
       }
       LongVector ordinals = null;
-      // Runs begin with a block, so that each is sorted. Spans are sorted by their beginnings
-      // alone.
-      int sortedCount = TermKind.of(wanted.index()) == null ? keys.length : 1;
       KeyRanges.Stretch stretch = wanted.search(keys, reader.blockRows(block), sortedCount);
       int first = stretch.from();
       int end = stretch.to();

@@ -29,6 +29,7 @@ import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.kernel.SortKernels;
 import org.orrery.storage.segment.Expectation;
+import org.orrery.storage.segment.SortedBlocks;
 
 /**
  * Looks for keys in a segment, a whole batch at a time: blocks are passed over by the bounds of the
@@ -76,6 +77,12 @@ final class SegmentKeys implements AutoCloseable {
   /** The key columns that rows are sorted by, in this order and before any other column. */
   private final int[] sortPrefix;
 
+  /** Null unless rows are sorted by several of the key's columns. */
+  private final @Nullable SortedBlocks inOrder;
+
+  /** These columns of the keys that are looked for. */
+  private final Vector[] sortKey;
+
   private long[] visits = new long[16];
   private int visitCount;
   private int decoded = -1;
@@ -119,15 +126,14 @@ final class SegmentKeys implements AutoCloseable {
     sortedColumn = sorted;
     leadColumn = lead;
     sortPrefix = sortPrefix(rows, columns);
+    inOrder = sortPrefix.length > 1 ? new SortedBlocks(rows, rows.meta().ascendingIds()) : null;
+    sortKey = new Vector[sortPrefix.length];
   }
 
   private static int[] sortPrefix(SealedRows rows, ColumnSchema[] columns) {
     List<Integer> ids = Arrays.stream(columns).map(ColumnSchema::columnId).toList();
     int[] prefix =
-        rows.meta().sortColumns().stream()
-            .mapToInt(sort -> ids.indexOf(sort.columnId()))
-            .takeWhile(i -> i >= 0)
-            .toArray();
+        rows.meta().ascendingIds().stream().mapToInt(ids::indexOf).takeWhile(i -> i >= 0).toArray();
     // Equal values of other kinds, such as 0 and -0, may be sorted apart.
     long alike = Arrays.stream(prefix).takeWhile(i -> isFast(columns[i].kind())).count();
     return Arrays.copyOf(prefix, (int) Math.min(prefix.length, alike + 1));
@@ -200,6 +206,7 @@ final class SegmentKeys implements AutoCloseable {
   private void search(
       Vector[] keys, int[] positions, int count, boolean @Nullable [] passes, Visitor visitor) {
     visitCount = 0;
+    Arrays.setAll(sortKey, i -> keys[sortPrefix[i]]);
     boolean isIndexQuicker =
         sortedColumn < 0 && blockCount > BOUNDS_A_LOOKUP && rows.indexes().by(columnIds) != null;
     for (int i = 0; i < count; i++) {
@@ -295,8 +302,12 @@ final class SegmentKeys implements AutoCloseable {
     boolean isSorted = sortedColumn >= 0 && !keys[sortedColumn].isNull(row);
     KeyBounds sorted = isSorted ? bounds[sortedColumn] : null;
     int first = sorted == null ? 0 : sorted.firstBlock(keys[sortedColumn], row);
+    if (inOrder != null) {
+      first = inOrder.first(first, blockCount, sortKey, row);
+    }
     for (int block = first; block < blockCount; block++) {
-      if (sorted != null && sorted.isAbove(block, keys[sortedColumn], row)) {
+      if ((sorted != null && sorted.isAbove(block, keys[sortedColumn], row))
+          || (inOrder != null && inOrder.isBehind(block, sortKey, row))) {
         return true;
       }
       if (mayHold(block, keys, row)) {

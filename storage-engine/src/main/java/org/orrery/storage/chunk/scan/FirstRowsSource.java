@@ -120,7 +120,7 @@ final class FirstRowsSource extends BlockSource {
   /** Searches many first rows for a few series, in whose order they are; else null. */
   private static int @Nullable [] listed(
       FirstRows first, SealedRows rows, SealedRows.Reader reader, ScanRequest request) {
-    if (first.count() <= Batch.ROWS_MAX || SortedLookup.ascendingCount(rows, 1) == 0) {
+    if (first.count() <= Batch.ROWS_MAX || rows.meta().ascendingIds().isEmpty()) {
       return null;
     }
     for (ScanRequest.ColumnRange range : request.ranges()) {

@@ -7,8 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.DerivedValues;
@@ -28,6 +30,7 @@ import org.orrery.storage.mvcc.DeletedRows;
 import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SortColumn;
+import org.orrery.storage.segment.SortedBlocks;
 
 /** Rows of a segment; skips blocks by their statistics. */
 class SegmentSource extends BlockSource {
@@ -216,10 +219,33 @@ class SegmentSource extends BlockSource {
         rows.prune(each.columnId(), page, each.pruner(), candidates);
       }
     }
+    pruneInOrder(page, wanted, candidates);
     if (!oneOf.isEmpty() && candidate(0) >= 0) {
       keepOfBranches(page);
     }
     prunedPage = page;
+  }
+
+  /** Takes out the blocks that only seem to have wanted rows, where a series ends in them. */
+  private void pruneInOrder(int page, List<Wanted> conditions, long[] blocks) {
+    List<Integer> order = rows.meta().ascendingIds();
+    var pruners = new ArrayList<BlockPruner>(order.size());
+    int count = 0;
+    for (int columnId : order) {
+      int position = request.schema().indexOf(columnId);
+      if (position < 0 || !rows.hasColumn(columnId)) {
+        break;
+      }
+      List<Wanted> known = Each.kept(conditions, each -> each.columnId() == columnId);
+      if (known.isEmpty()) {
+        PhysicalKind kind = request.schema().columns().get(position).kind();
+        pruners.add(BlockPruner.of(new ColumnRange(position, null, null), kind));
+      } else {
+        pruners.add(known.getFirst().pruner());
+        count = pruners.size();
+      }
+    }
+    new SortedBlocks(rows, order).prune(page, pruners.subList(0, count), blocks);
   }
 
   /** Leaves the candidates that some branch may have rows in. */
@@ -231,6 +257,7 @@ class SegmentSource extends BlockSource {
       for (Wanted each : branch) {
         rows.prune(each.columnId(), page, each.pruner(), ofBranch);
       }
+      pruneInOrder(page, branch, ofBranch);
       for (int word = 0; word < candidates.length; word++) {
         candidates[word] |= ofBranch[word];
       }

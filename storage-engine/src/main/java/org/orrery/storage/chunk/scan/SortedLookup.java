@@ -3,7 +3,6 @@ package org.orrery.storage.chunk.scan;
 import static org.orrery.storage.segment.SegmentFormat.PAGE_BLOCKS_MAX;
 
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
@@ -12,9 +11,7 @@ import org.orrery.data.Vector;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.WantedRows;
-import org.orrery.storage.hot.VersionRuns;
 import org.orrery.storage.segment.Expectation;
-import org.orrery.storage.segment.SortColumn;
 
 /**
  * Finds the few rows with a key or in a short range of keys, or the scattered rows of a list, in a
@@ -34,7 +31,7 @@ final class SortedLookup {
    */
   static @Nullable WantedRows find(
       SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, int keyCount) {
-    int sortedCount = ascendingCount(rows, wanted.columns().size());
+    int sortedCount = Math.min(rows.meta().ascendingIds().size(), wanted.columns().size());
     if (sortedCount == 0) {
       return null;
     }
@@ -43,7 +40,7 @@ final class SortedLookup {
         return null;
       }
     }
-    int[] blocks = candidates(rows, wanted, BLOCKS_A_KEY * keyCount);
+    int[] blocks = candidates(rows, wanted, sortedCount, BLOCKS_A_KEY * keyCount);
     if (blocks == null) {
       return null;
     }
@@ -91,31 +88,14 @@ final class SortedLookup {
             : PlainOrder.compare(keys[0], row - 1, keys[0], row) == 0);
   }
 
-  /** How many of a segment's first sort columns ascend with NULLs last, up to a number. */
-  static int ascendingCount(SealedRows rows, int most) {
-    List<SortColumn> order = rows.meta().sortColumns();
-    int count = 0;
-    while (count < Math.min(most, order.size())
-        && !order.get(count).isDescending()
-        && !order.get(count).isNullsFirst()) {
-      count++;
-    }
-    return count;
-  }
-
   /** The blocks that statistics do not rule out; null for too many. */
-  private static int @Nullable [] candidates(SealedRows rows, KeyRanges wanted, int most) {
+  private static int @Nullable [] candidates(
+      SealedRows rows, KeyRanges wanted, int sortedCount, int most) {
     int blocks = Math.ceilDiv(rows.rowCount(), Batch.ROWS_MAX);
     var found = new int[Math.min(most, blocks)];
     int count = 0;
-    var candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
     for (int first = 0; first < blocks; first += PAGE_BLOCKS_MAX) {
-      Arrays.fill(candidates, 0);
-      VersionRuns.setRange(candidates, 0, Math.min(PAGE_BLOCKS_MAX, blocks - first));
-      for (int i = 0; i < wanted.columns().size(); i++) {
-        int columnId = wanted.columns().get(i).columnId();
-        rows.prune(columnId, first / PAGE_BLOCKS_MAX, wanted.pruners().get(i), candidates);
-      }
+      long[] candidates = wanted.candidates(rows, first / PAGE_BLOCKS_MAX, blocks, sortedCount);
       for (int word = 0; word < candidates.length; word++) {
         for (long bits = candidates[word]; bits != 0; bits &= bits - 1) {
           if (count == most) {
