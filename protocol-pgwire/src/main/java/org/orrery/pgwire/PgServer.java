@@ -32,6 +32,7 @@ import org.orrery.pgwire.session.ClientConnection;
 import org.orrery.pgwire.session.ConnectionCounts;
 import org.orrery.pgwire.session.Polling;
 import org.orrery.pgwire.session.RefusedLogins;
+import org.orrery.pgwire.session.RequestGate;
 import org.orrery.pgwire.session.ServerContext;
 import org.orrery.pgwire.spi.Arrival;
 import org.orrery.pgwire.spi.SessionBackend;
@@ -93,7 +94,8 @@ public final class PgServer implements AutoCloseable {
             config.tls(),
             new ByteGauge(),
             new ByteGauge(),
-            new Polling(clock, config.pollNanos()));
+            new Polling(clock, config.pollNanos()),
+            new RequestGate(clock, scheduler::clientThreads));
     int loops = Math.min(EVENT_LOOPS_MAX, Math.max(1, scheduler.computeThreads() / 2));
     this.eventLoops = new MultiThreadIoEventLoopGroup(loops, NioIoHandler.newFactory());
   }

@@ -114,6 +114,37 @@ class JdbcTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "extended"})
+  void aCancelReachesARequestThatWaitsItsTurn(String mode) throws Exception {
+    try (var crowded = new TestServer();
+        Connection connection = crowded.jdbc("ann", "", "preferQueryMode=" + mode);
+        var scheduler = new SystemScheduler();
+        Statement statement = connection.createStatement()) {
+      int looks = crowded.gateLooks.get();
+      crowded.requestsMax = 0;
+      var canceller =
+          scheduler.spawn(
+              "canceller",
+              () -> {
+                try {
+                  Eventually.holds(() -> crowded.gateLooks.get() > looks + 1);
+                  statement.cancel();
+                } catch (SQLException | InterruptedException e) {
+                  throw new IllegalStateException(e);
+                }
+              });
+
+      assertThatThrownBy(() -> statement.execute("sleep"))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
+      canceller.join();
+      assertThat(crowded.backend.sleeps).hasValue(0);
+      crowded.requestsMax = 1;
+      assertThat(statement.execute("series 1")).isTrue();
+    }
+  }
+
   @Test
   void aCancelStopsTheRunningStatementOnly() throws Exception {
     try (Connection connection = server.jdbc("ann", "", "");

@@ -7,6 +7,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.orrery.base.seam.Scheduler;
 import org.orrery.base.seam.system.SystemClock;
 import org.orrery.base.seam.system.SystemRng;
 import org.orrery.base.seam.system.SystemScheduler;
@@ -23,6 +26,11 @@ final class TestServer implements AutoCloseable {
 
   final FakeBackend backend;
   final int port;
+
+  /** How many requests may compute at once, and how often the server has asked for that. */
+  volatile int requestsMax = Integer.MAX_VALUE;
+
+  final AtomicInteger gateLooks = new AtomicInteger();
   private final SystemScheduler scheduler = new SystemScheduler();
   private final PgServer server;
   private final ClientPort listener;
@@ -41,7 +49,8 @@ final class TestServer implements AutoCloseable {
     ServerTls tls = config.tls().get();
     String relayTls = tls == null ? "" : tls.identity();
     backend = new FakeBackend(rng);
-    server = new PgServer(config, backend, scheduler, new SystemClock(), rng, new byte[32]);
+    server =
+        new PgServer(config, backend, new LimitedScheduler(), new SystemClock(), rng, new byte[32]);
     listener =
         new ClientPort(
             (socket, from) ->
@@ -82,5 +91,33 @@ final class TestServer implements AutoCloseable {
     }
     server.close();
     scheduler.close();
+  }
+
+  private final class LimitedScheduler implements Scheduler {
+    @Override
+    public Task spawn(String name, Runnable body) {
+      return scheduler.spawn(name, body);
+    }
+
+    @Override
+    public Task after(long delayNanos, String name, Runnable body) {
+      return scheduler.after(delayNanos, name, body);
+    }
+
+    @Override
+    public Executor compute() {
+      return scheduler.compute();
+    }
+
+    @Override
+    public int computeThreads() {
+      return scheduler.computeThreads();
+    }
+
+    @Override
+    public int clientThreads() {
+      gateLooks.incrementAndGet();
+      return requestsMax;
+    }
   }
 }

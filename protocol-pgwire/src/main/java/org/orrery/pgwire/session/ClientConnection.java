@@ -58,6 +58,7 @@ public final class ClientConnection implements Runnable {
   private final FrameReader frames;
   private final BackendEncoder encoder;
   private volatile @Nullable BackendSession session;
+  private volatile RequestGate.@Nullable Seat seat;
   private volatile boolean isLost;
   private @Nullable ClientText text;
 
@@ -139,7 +140,7 @@ public final class ClientConnection implements Runnable {
 
   private void abandon() {
     BackendSession running = session;
-    if (running != null) {
+    if (!cancelWait() && running != null) {
       running.abandon();
     }
   }
@@ -147,9 +148,15 @@ public final class ClientConnection implements Runnable {
   /** Cancels the running request. Any thread. */
   void cancel() {
     BackendSession running = session;
-    if (running != null) {
+    if (!cancelWait() && running != null) {
       running.cancel();
     }
+  }
+
+  /** Whether a request was still waiting its turn. */
+  private boolean cancelWait() {
+    RequestGate.Seat own = seat;
+    return own != null && own.cancel();
   }
 
   /** Ends the session soon with {@code reason}, also in the middle of a request. Any thread. */
@@ -238,7 +245,9 @@ public final class ClientConnection implements Runnable {
       if (admission != null) {
         processId = admission.key().processId();
         useSocket();
-        end = new RequestLoop(this, admission.session(), processId).run();
+        RequestGate.Seat own = server.gate().new Seat();
+        seat = own;
+        end = new RequestLoop(this, admission.session(), own, processId).run();
       }
     } catch (Throwable failure) {
       end = ErrorReports.known(failure, processId);

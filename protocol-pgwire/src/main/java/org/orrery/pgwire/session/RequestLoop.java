@@ -28,6 +28,7 @@ final class RequestLoop {
 
   private final ClientConnection connection;
   private final BackendSession session;
+  private final RequestGate.Seat seat;
   private final int processId;
   private final BackendEncoder encoder;
   private final StatementTexts texts = new StatementTexts();
@@ -40,7 +41,9 @@ final class RequestLoop {
   /** Whether such a message has failed, so that those after it may take another course. */
   private boolean hasDiverged;
 
-  RequestLoop(ClientConnection connection, BackendSession session, int processId) {
+  RequestLoop(
+      ClientConnection connection, BackendSession session, RequestGate.Seat seat, int processId) {
+    this.seat = seat;
     this.connection = connection;
     this.session = session;
     this.processId = processId;
@@ -131,6 +134,9 @@ final class RequestLoop {
       }
       FrontendMessage message =
           FrontendDecoder.decode(frame.kind(), frame.body(), connection.text());
+      if (state == SessionState.READY && !onlyDelimits(transition.action())) {
+        seat.enter();
+      }
       state = SessionState.RUNNING;
       held.pass(message);
       perform(message);
@@ -259,6 +265,7 @@ final class RequestLoop {
   }
 
   private void ready() {
+    seat.leave();
     session.deliverNotifications();
     connection.answered(session);
   }

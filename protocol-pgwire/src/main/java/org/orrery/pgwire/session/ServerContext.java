@@ -18,6 +18,7 @@ import org.orrery.pgwire.tls.ServerTls;
  * @param inbound received bytes that wait for their sessions
  * @param outbound bytes handed to sockets and not yet sent
  * @param polling says which session may look for a request instead of sleeping
+ * @param gate says which request may begin
  */
 public record ServerContext(
     SessionBackend backend,
@@ -31,4 +32,5 @@ public record ServerContext(
     Supplier<@Nullable ServerTls> tls,
     ByteGauge inbound,
     ByteGauge outbound,
-    Polling polling) {}
+    Polling polling,
+    RequestGate gate) {}

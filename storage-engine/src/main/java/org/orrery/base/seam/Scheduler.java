@@ -34,6 +34,14 @@ public interface Scheduler {
   /** By how many threads a statement may be computed, its own included. */
   int computeThreads();
 
+  /**
+   * How many threads should compute for clients at once just now, so that the JVM's compilers get
+   * on; mostly {@code Integer.MAX_VALUE}. Cheap enough for each request.
+   */
+  default int clientThreads() {
+    return Integer.MAX_VALUE;
+  }
+
   /** How many threads of the machine have lately wanted each processor; 0 when it is not known. */
   default double load() {
     return 0;

@@ -1,5 +1,6 @@
 package org.orrery.base.seam.system;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.Optional;
@@ -39,9 +40,19 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   /** When the empty timer of {@link #keepTimersAsleep} is due. */
   private static final long AHEAD_NANOS = 100_000_000;
 
+  private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+  private static final File THREADS = new File("/proc/self/task");
+
+  /** Its few seconds of work make code ten times as fast, so it should hardly wait. */
+  private final CompilerWaits quickCompiler =
+      new CompilerWaits(THREADS, "C1 Compiler", 1, System.nanoTime());
+
+  /** It works for a minute to make code twice as fast, so it must only not starve. */
+  private final CompilerWaits optimizingCompiler =
+      new CompilerWaits(THREADS, "C2 Compiler", 8, System.nanoTime());
+
   private final AtomicBoolean hasTimerAhead = new AtomicBoolean();
-  private final int computeThreads =
-      threadsOf(Runtime.getRuntime().availableProcessors(), THREAD_HEAP_BYTES, 2);
+  private final int computeThreads = threadsOf(PROCESSORS, THREAD_HEAP_BYTES, 2);
   private final ThreadPoolExecutor compute =
       compute(
           threadsOf(
@@ -152,6 +163,15 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
   @Override
   public int computeThreads() {
     return computeThreads;
+  }
+
+  @Override
+  public int clientThreads() {
+    long now = System.nanoTime();
+    if (quickCompiler.isBehind(now)) {
+      return Math.max(1, PROCESSORS - 1);
+    }
+    return optimizingCompiler.isBehind(now) ? 2 * PROCESSORS : Integer.MAX_VALUE;
   }
 
   @Override
