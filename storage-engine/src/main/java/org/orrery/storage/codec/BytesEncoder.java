@@ -34,7 +34,7 @@ final class BytesEncoder {
   private static final int SMALL_FRAME_BYTES = 8 << 10;
 
   /** A block of fewer bytes is quick to unpack whole. */
-  private static final int SMALL_FRAMES_BYTES_MIN = 4 * SMALL_FRAME_BYTES;
+  private static final int SMALL_FRAMES_BYTES_MIN = SMALL_FRAME_BYTES * 3 / 2;
 
   /** Room for the table of a block's frames and for its padding. */
   private static final int AROUND_FRAMES_BYTES = 32 << 10;

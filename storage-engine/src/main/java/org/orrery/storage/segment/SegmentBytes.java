@@ -8,7 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +42,8 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
   /** All bytes, or none when they are not held. */
   private final MemorySegment held;
 
-  /** Is told how many bytes of pages are kept from now on; null when none may be. */
-  private volatile @Nullable LongConsumer watch;
+  /** Says whether a page of so many bytes may be kept; null when none may. */
+  private volatile @Nullable LongPredicate room;
 
   /** Pages that were read; null for others. */
   private volatile AtomicReferenceArray<byte @Nullable []> pages = new AtomicReferenceArray<>(0);
@@ -182,24 +182,24 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
   }
 
   /** Keeps pages of which parts are read by {@link #readKept}. */
-  void keepPages(LongConsumer newWatch) {
+  void keepPages(LongPredicate newRoom) {
     if (!isHeld()) {
-      watch = newWatch;
+      room = newRoom;
       forgetPages();
     }
   }
 
   /** Lets go of the pages that are kept. */
   void forgetPages() {
-    if (watch != null) {
+    if (room != null) {
       pages = new AtomicReferenceArray<>(Math.toIntExact((size + PAGE_BYTES - 1) / PAGE_BYTES));
     }
   }
 
   /** As {@link #read}, from pages that are kept: a call to the operating system costs more. */
   void readKept(long offset, byte[] target, int at, int count) {
-    LongConsumer told = watch;
-    if (told == null || away() != null) {
+    LongPredicate admits = room;
+    if (admits == null || away() != null) {
       read(offset, target, at, count);
       return;
     }
@@ -211,10 +211,14 @@ final class SegmentBytes implements RemoteBytes, AutoCloseable {
       byte[] bytes = kept.get(page);
       if (bytes == null) {
         long start = (long) page * PAGE_BYTES;
-        bytes = new byte[(int) Math.min(PAGE_BYTES, size - start)];
-        read(start, bytes, 0, bytes.length);
+        int length = (int) Math.min(PAGE_BYTES, size - start);
+        if (!admits.test(length)) {
+          read(offset + done, target, at + done, count - done);
+          return;
+        }
+        bytes = new byte[length];
+        read(start, bytes, 0, length);
         kept.set(page, bytes);
-        told.accept(bytes.length);
       }
       int part = Math.min(count - done, bytes.length - within);
       System.arraycopy(bytes, within, target, at + done, part);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
@@ -489,10 +490,10 @@ public final class SegmentReader implements AutoCloseable {
   /**
    * Keeps in the heap what is read of the file's blocks.
    *
-   * @param watch is told how many bytes more there are; any thread
+   * @param room says whether so many bytes more may be kept; any thread
    */
-  public void keepPages(LongConsumer watch) {
-    source.keepPages(watch);
+  public void keepPages(LongPredicate room) {
+    source.keepPages(room);
   }
 
   /** Lets go of what is kept of the file's blocks. Any thread. */

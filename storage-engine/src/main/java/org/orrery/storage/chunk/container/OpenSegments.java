@@ -33,8 +33,11 @@ public final class OpenSegments {
   private final SieveRoom sieves = new SieveRoom();
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** What sums of runs, sorted times and pages have taken since all were forgotten. */
+  /** What sums of runs and sorted times have taken since all were forgotten. */
   private final AtomicLong keptBytes = new AtomicLong();
+
+  /** The same for pages of files. */
+  private final AtomicLong pageBytes = new AtomicLong();
 
   /** What the statistics of blocks take; too much after segments were closed. */
   private final AtomicLong statisticsBytes = new AtomicLong();
@@ -135,24 +138,44 @@ public final class OpenSegments {
       shrink(max, Long.MAX_VALUE);
       shrinkHeap();
       open.forEach(OnDemandRows::distrust);
+      pageBytes.set(0);
     } finally {
       lock.unlock();
     }
   }
 
   /**
-   * Takes note of heap that sums of runs, sorted times or pages of a file take from now on. All are
-   * forgotten once they may take half of what there is for open segments.
+   * Takes note of heap that sums of runs or sorted times take from now on. With the pages of files
+   * they have half of what there is for open segments. Beyond it the pages go first.
    */
   void keeps(long bytes) {
-    if (keptBytes.addAndGet(bytes) > heapBytesMax / 2 && lock.tryLock()) {
+    if (keptBytes.addAndGet(bytes) + pageBytes.get() > heapBytesMax / 2 && lock.tryLock()) {
       try {
-        open.forEach(OnDemandRows::forget);
-        keptBytes.set(0);
+        if (keptBytes.get() > heapBytesMax / 2) {
+          open.forEach(OnDemandRows::forget);
+          keptBytes.set(0);
+        }
+        open.stream().flatMap(OnDemandRows::handles).forEach(file -> file.reader().forgetPages());
+        pageBytes.set(0);
       } finally {
         lock.unlock();
       }
     }
+  }
+
+  /**
+   * Takes note of a page of a file if there is room for it, which a {@link #refresh} makes again.
+   * Exchanging pages would cost reads all over a large table a whole page each, and the collector
+   * its copying.
+   */
+  boolean admitsPage(long bytes) {
+    // The rest lets sums grow for a while before all pages have to go.
+    long room = heapBytesMax / 2 - heapBytesMax / FREED_DIVISOR;
+    if (keptBytes.get() + pageBytes.get() + bytes > room) {
+      return false;
+    }
+    pageBytes.addAndGet(bytes);
+    return true;
   }
 
   /**

@@ -64,7 +64,7 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     indexes = new SegmentIndexes(files, file);
     handle = SegmentHandle.open(files.files(), files.path(file.fileName()), files.decoders());
     segment = handle.reader();
-    segment.keepPages(files.openSegments()::keeps);
+    segment.keepPages(files.openSegments()::admitsPage);
     segment.watchStatistics(files.openSegments()::decodedStatistics);
     if (segment.rowCount() != file.rowCount()) {
       handle.release();
@@ -195,11 +195,10 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     return Stream.concat(Stream.of(handle), indexes.handles());
   }
 
-  /** Lets go of the sums, sorted times and pages of the file that were kept. */
+  /** Lets go of the sums and sorted times that were kept. */
   void forget() {
     sums.clear();
     times = null;
-    segment.forgetPages();
   }
 
   /** Has all blocks read from the file again when they are next wanted. */
