@@ -76,6 +76,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private volatile boolean mayRowsMove;
   private final List<Runnable> closings = new ArrayList<>();
   private final AtomicLong scannedRows = new AtomicLong();
+  private volatile int firstRows = Batch.ROWS_MAX;
   private @Nullable Map<Object, Object> kept;
   private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
   private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
@@ -398,6 +399,18 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     if (!dependents.isEmpty()) {
       forget(dependents.getOrDefault(replaced, List.of()));
     }
+  }
+
+  /** Says that some reader may stop after so many rows. */
+  public void mayStopAfter(long rowCount) {
+    if (rowCount < firstRows) {
+      firstRows = (int) rowCount;
+    }
+  }
+
+  /** After how few rows some reader may stop; a whole batch at most. Any thread. */
+  public int firstRows() {
+    return firstRows;
   }
 
   /**

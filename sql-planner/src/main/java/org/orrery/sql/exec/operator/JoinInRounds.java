@@ -49,7 +49,7 @@ final class JoinInRounds implements Operator {
   private static final int ROWS_A_KEY_OF_LARGE_LIMIT = 128;
 
   /** For so many rows a cursor's join looks partners up at first. */
-  private static final int CURSOR_ROWS = 32;
+  static final int CURSOR_ROWS = 32;
 
   /** With more left rows for each right one, the right keys may spare the left scan much. */
   private static final int CURSOR_LEFT_ROWS_MAX = 4;

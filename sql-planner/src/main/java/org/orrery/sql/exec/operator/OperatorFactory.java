@@ -181,6 +181,7 @@ public final class OperatorFactory implements Portioning.Factory {
   public Operator startCursor(PhysicalPlan plan, LongSupplier needed) {
     whole = plan;
     isOfCursor = true;
+    context.mayStopAfter(JoinInRounds.CURSOR_ROWS);
     return WholePlan.start(plan, context, () -> ofCursor(plan, needed));
   }
 
@@ -297,6 +298,7 @@ public final class OperatorFactory implements Portioning.Factory {
 
   @Override
   public Operator anyRow(PhysicalPlan plan) {
+    context.mayStopAfter(1);
     Operator first = pieces == null && !isInKeptRange(plan) ? AnyRow.of(plan, this) : null;
     return first == null ? AnyRows.of(plan, this) : first;
   }
@@ -450,8 +452,11 @@ public final class OperatorFactory implements Portioning.Factory {
       return new LimitOperator(
           overSort(limit.input(), sort -> inOrder(sort, rows)), limit, expressions);
     }
+    long rows = LimitOperator.rowsNeeded(limit, expressions);
+    if (!(JoinInRounds.belowProjections(limit.input()) instanceof PhysicalPlan.HashAggregate)) {
+      context.mayStopAfter(rows);
+    }
     if (limit.input() instanceof PhysicalPlan.LockRows lock && limit.tieKeys().isEmpty()) {
-      long rows = LimitOperator.rowsNeeded(limit, expressions);
       Operator locked = MeasuredOperator.of(lock, lockRows(lock, rows), context, null);
       return new LimitOperator(locked, limit, expressions);
     }

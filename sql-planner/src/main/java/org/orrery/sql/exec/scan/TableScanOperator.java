@@ -73,6 +73,7 @@ public final class TableScanOperator implements Operator {
   private @Nullable Predicate<RowFacts> summary;
   private final VisibleRows visibleRows = new VisibleRows();
   private final LongRowSlices slices = new LongRowSlices();
+  private final GatheredSlices gathered = new GatheredSlices();
   private @Nullable Contenders contenders;
   private @Nullable UnreadColumns unread;
   private @Nullable NullTestedColumns nullTested;
@@ -340,7 +341,7 @@ public final class TableScanOperator implements Operator {
     if (filter != null) {
       filter.raiseLateError();
     }
-    ScanCursor block = nextBlock();
+    ScanCursor block = reading != null && gathered.hasMore() ? reading.cursor() : nextBlock();
     isAtEnd = block == null;
     return block == null ? null : read(block);
   }
@@ -388,22 +389,17 @@ public final class TableScanOperator implements Operator {
     if (passes && summary != null && (isSegmentSummarised(block) || isSummarised(block))) {
       return null;
     }
-    context.scanned(block.visibleCount() * (block.isGathered() ? ROWS_A_GATHERED_ROW : 1));
-    splits.beginsBlock(block.visibleCount(), context);
-    if (nullTested != null) {
-      nullTested.begin(block.rowCount());
+    if (!gathered.hasMore()) {
+      begin(block);
     }
-    int columnCount = scan.columns().size();
-    var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
-    isMoved = visibleRows.areScattered(block);
-    var batch = new Batch(columns, isMoved ? block.visibleCount() : block.rowCount());
-    if (!isMoved) {
-      batch.select(block.visible(), block.visibleCount());
-    }
-    if (scan.withRowIds()) {
-      columns[columnCount] = chunkIds(block);
-      columns[columnCount + 1] = moved(new LongVector(block.rowIds()));
-    }
+    Batch batch = withoutValues(block);
+    Vector[] columns = batch.columns();
+    boolean isTakenWhole =
+        !gathered.hasMore() && (bound != null || summary != null || contenders != null);
+    RowSelection slice =
+        !isTakenWhole && gathered.select(block, batch, context.firstRows()) ? wanted(batch) : null;
+    int tested = batch.size();
+    context.scanned(tested * (block.isGathered() ? ROWS_A_GATHERED_ROW : 1));
     if (bound instanceof TopBound top && top.cuts(block)) {
       load(block, columns, top.column(), null);
       reaching = withRoom(reaching, batch);
@@ -411,7 +407,7 @@ public final class TableScanOperator implements Operator {
     }
     if (filter != null && !passes && batch.size() > 0) {
       selection = withRoom(selection, batch);
-      int kept = filter.filter(block, batch, source(block, columns), selection);
+      int kept = filter.filter(block, batch, source(block, columns, slice), selection);
       if (kept < batch.size()) {
         batch.select(selection, kept);
       } else if (isSummarised(block)) {
@@ -419,8 +415,8 @@ public final class TableScanOperator implements Operator {
       }
     }
     if (batch.size() == 0) {
-      count(block, 0);
-      measure(columns, 0, 0, block.visibleCount());
+      count(tested, 0);
+      measure(columns, 0, 0, tested);
       return null;
     }
     int passed = batch.size();
@@ -432,12 +428,36 @@ public final class TableScanOperator implements Operator {
     if (!isDeferring) {
       int _ = loadAll(block, batch, null);
     }
-    count(block, passed);
-    measure(columns, spared, passed, block.visibleCount() - passed);
+    count(tested, passed);
+    measure(columns, spared, passed, tested - passed);
     return batch;
   }
 
-  private Derivation.Source source(ScanCursor block, Vector[] columns) {
+  private void begin(ScanCursor block) {
+    splits.beginsBlock(block.visibleCount(), context);
+    if (nullTested != null) {
+      nullTested.begin(block.rowCount());
+    }
+  }
+
+  /** A block's visible rows, with nothing but their ids. */
+  private Batch withoutValues(ScanCursor block) {
+    int columnCount = scan.columns().size();
+    var columns = new Vector[columnCount + (scan.withRowIds() ? 2 : 0)];
+    isMoved = visibleRows.areScattered(block);
+    var batch = new Batch(columns, isMoved ? block.visibleCount() : block.rowCount());
+    if (!isMoved) {
+      batch.select(block.visible(), block.visibleCount());
+    }
+    if (scan.withRowIds()) {
+      columns[columnCount] = chunkIds(block);
+      columns[columnCount + 1] = moved(new LongVector(block.rowIds()));
+    }
+    return batch;
+  }
+
+  private Derivation.Source source(
+      ScanCursor block, Vector[] columns, @Nullable RowSelection slice) {
     return new Derivation.Source() {
       @Override
       public @Nullable DerivedValues derived(int column) {
@@ -446,7 +466,7 @@ public final class TableScanOperator implements Operator {
 
       @Override
       public void load(int column) {
-        TableScanOperator.this.load(block, columns, column, null);
+        TableScanOperator.this.load(block, columns, column, slice);
       }
     };
   }
@@ -470,13 +490,14 @@ public final class TableScanOperator implements Operator {
     return chunkIds;
   }
 
-  private void count(RowFacts block, int kept) {
-    rowsRead += splits.reads().isLookup() ? kept : block.visibleCount();
-    rejectedCount += block.visibleCount() - kept;
+  private void count(int tested, int kept) {
+    rowsRead += splits.reads().isLookup() ? kept : tested;
+    rejectedCount += tested - kept;
   }
 
   @Override
   public boolean rewind() {
+    gathered.rewind();
     return splits.isLane();
   }
 
@@ -497,7 +518,7 @@ public final class TableScanOperator implements Operator {
     if (summary == null || !summary.test(block)) {
       return false;
     }
-    count(block, block.visibleCount());
+    count(block.visibleCount(), block.visibleCount());
     measure(NO_COLUMNS, 0, 0, 0);
     return true;
   }
@@ -568,6 +589,7 @@ public final class TableScanOperator implements Operator {
 
   @Override
   public void close() {
+    gathered.endBlock();
     if (reading != null) {
       splits.end(reading, rowsRead);
       reading = null;
