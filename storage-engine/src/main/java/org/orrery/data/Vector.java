@@ -47,14 +47,19 @@ public abstract sealed class Vector
   /** A vector whose rows all have one value. A string is held once. */
   public static Vector repeated(PhysicalKind kind, @Nullable Object value, int rowCount) {
     Vector vector = allocate(kind, rowCount);
+    vector.fill(value, rowCount);
+    return vector;
+  }
+
+  /** Sets the first rows to one value of the classes that {@link #get} returns, or to NULL. */
+  public final void fill(@Nullable Object value, int rowCount) {
     for (int row = 0; row < rowCount; row++) {
-      if (row > 0 && value != null && vector instanceof BytesVector strings) {
+      if (row > 0 && value != null && this instanceof BytesVector strings) {
         strings.repeat(0, row);
       } else {
-        vector.set(row, value);
+        set(row, value);
       }
     }
-    return vector;
   }
 
   private static Vector create(PhysicalKind kind, int capacity) {

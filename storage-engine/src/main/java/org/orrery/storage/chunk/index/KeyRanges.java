@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
@@ -263,6 +264,19 @@ public record KeyRanges(
   /** Whether all ranges are single values. */
   public boolean isOneKey() {
     return isOne(ranges.getLast());
+  }
+
+  /** The value that each wanted row has in a column, bit for bit; null when that is not known. */
+  public @Nullable Object valueOf(int columnId) {
+    for (int i = 0; i < columns.size(); i++) {
+      ColumnSchema column = columns.get(i);
+      if (column.columnId() == columnId) {
+        boolean areAlike =
+            column.kind() == PhysicalKind.LONG || column.kind() == PhysicalKind.BYTES;
+        return areAlike && isOne(ranges.get(i)) ? ranges.get(i).low() : null;
+      }
+    }
+    return null;
   }
 
   /** Whether all ranges are single values or lists of them. */

@@ -20,6 +20,7 @@ import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.PendingSegment;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentView;
+import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
@@ -158,7 +159,7 @@ public final class ChunkScan {
       if (sources.get(i) instanceof SegmentSource whole) {
         WantedRows found = lookup.in(whole);
         if (found != null) {
-          sources.set(i, gathered(segments[i], whole.reader(), request, ownDeletes, found));
+          sources.set(i, gathered(segments[i], whole.reader(), request, ownDeletes, found, null));
         }
       }
     }
@@ -169,11 +170,12 @@ public final class ChunkScan {
       SealedRows.Reader reader,
       ScanRequest request,
       StagedDeletes ownDeletes,
-      WantedRows found) {
+      WantedRows found,
+      @Nullable KeyRanges known) {
     long readTimestamp = request.snapshot().readTimestamp();
     long first = RowIds.sealed(segment.file().container(), 0);
     WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
-    return FoundRowsSource.of(segment, reader, readTimestamp, left);
+    return FoundRowsSource.of(segment, reader, readTimestamp, left, known);
   }
 
   /**
@@ -291,8 +293,8 @@ public final class ChunkScan {
       if (lookup != null && !isLookupFirst) {
         found = lookup.in(segment.rows(), reader, first);
       }
-      if (found != null && (found.areFew() || found.areScattered())) {
-        return gathered(segment, reader, request, ownDeletes, found);
+      if (lookup != null && found != null && (found.areFew() || found.areScattered())) {
+        return gathered(segment, reader, request, ownDeletes, found, lookup.answered());
       }
       DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
       return new SegmentSource(segment, reader, readTimestamp, request, hidden, found);

@@ -12,6 +12,7 @@ import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentView;
+import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
@@ -26,18 +27,28 @@ final class FoundRowsSource extends BlockSource {
   private final SegmentView segment;
   private final SealedRows.Reader reader;
   private final int[] rows;
+  private final @Nullable KeyRanges known;
 
-  private FoundRowsSource(SegmentView segment, SealedRows.Reader reader, int[] rows) {
+  private FoundRowsSource(
+      SegmentView segment, SealedRows.Reader reader, int[] rows, @Nullable KeyRanges known) {
     super(rows.length, null, null);
+    this.known = known;
     this.segment = segment;
     this.reader = reader;
     this.rows = rows;
   }
 
-  /** The committed ones of some rows that are not deleted; closes {@code reader}. */
+  /**
+   * The committed ones of some rows that are not deleted; closes {@code reader}.
+   *
+   * @param known ranges that all these rows are in, whose single values need not be read
+   */
   static FoundRowsSource of(
-      SegmentView segment, SealedRows.Reader reader, long readTimestamp, WantedRows found) {
-
+      SegmentView segment,
+      SealedRows.Reader reader,
+      long readTimestamp,
+      WantedRows found,
+      @Nullable KeyRanges known) {
     RowVersions versions = segment.versions();
     int[] rows = found.toArray();
     int count = 0;
@@ -46,13 +57,13 @@ final class FoundRowsSource extends BlockSource {
         rows[count++] = row;
       }
     }
-    return new FoundRowsSource(segment, reader, Arrays.copyOf(rows, count));
+    return new FoundRowsSource(segment, reader, Arrays.copyOf(rows, count), known);
   }
 
   @Override
   @Nullable BlockSource again() {
     SealedRows.Reader own = segment.rows().open();
-    return own == null ? null : new FoundRowsSource(segment, own, rows);
+    return own == null ? null : new FoundRowsSource(segment, own, rows, known);
   }
 
   @Override
@@ -83,6 +94,11 @@ final class FoundRowsSource extends BlockSource {
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
     target.clear();
+    Object value = known == null ? null : known.valueOf(columnId);
+    if (value != null) {
+      target.fill(value, rows(block));
+      return;
+    }
     int first = block * Batch.ROWS_MAX;
     int count = wanted == null ? rows(block) : wanted.count();
     var places = new int[count];

@@ -106,6 +106,7 @@ public final class RowLookup {
   /** Whether the chunk has several segments, of which at most one has a wanted key. */
   private boolean hasRivals;
 
+  private @Nullable KeyRanges answered;
   private boolean hasMissed;
   private boolean hasMissedKey;
 
@@ -194,6 +195,7 @@ public final class RowLookup {
 
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, long firstRowId) {
+    answered = null;
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
@@ -219,7 +221,9 @@ public final class RowLookup {
       return found;
     }
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
-      found = WantedRows.both(found, in(rows, reader, keys.get(i), keys.get(i).isOfValues()));
+      WantedRows ofKey = in(rows, reader, keys.get(i), keys.get(i).isOfValues());
+      answered = answered == null && ofKey != null ? keys.get(i) : answered;
+      found = WantedRows.both(found, ofKey);
     }
     if (areBranchesWorth(found)) {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
@@ -239,6 +243,11 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
+  }
+
+  /** Ranges that all candidates of the last segment are in; null when none are known. */
+  @Nullable KeyRanges answered() {
+    return answered;
   }
 
   /**
