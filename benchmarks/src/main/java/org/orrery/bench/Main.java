@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
       ChunksCommand.class,
       AggregatesCommand.class,
       ShortCommand.class,
+      OrdersCommand.class,
       SharingCommand.class,
       MixedCommand.class,
       SurvivalCommand.class
