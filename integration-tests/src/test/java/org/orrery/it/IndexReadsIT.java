@@ -28,6 +28,10 @@ class IndexReadsIT extends HypertableSession {
         "CREATE INDEX ON posts (lsn)",
         "CREATE INDEX ON posts (code)",
         "CREATE TABLE marks AS SELECT * FROM posts WHERE id % 10000 = 7",
+        "CREATE TABLE notes AS SELECT i AS id, 'kind ' || i % 100 AS kind, md5(i::text) AS body"
+            + " FROM generate_series(1, %d) i".formatted(ROWS),
+        "ALTER TABLE notes ADD PRIMARY KEY (id)",
+        "CREATE INDEX ON notes (kind)",
         "ANALYZE",
         "CHECKPOINT");
   }
@@ -66,6 +70,26 @@ class IndexReadsIT extends HypertableSession {
       })
   void fewRowsAreRead(String query) throws SQLException {
     assertThat(rowsRead("posts", query)).isBetween(1L, ROWS / 100L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM notes WHERE kind = 'kind 7' LIMIT 5",
+        "SELECT * FROM notes WHERE kind = 'kind 7' LIMIT 1 FOR UPDATE SKIP LOCKED",
+        "SELECT EXISTS (SELECT FROM notes WHERE kind = 'kind 7' AND body > '1')"
+      })
+  void aReaderThatStopsEarlyGetsFewOfTheRowsThatAnIndexFinds(String query) throws SQLException {
+    assertThat(rowsRead("notes", query)).isBetween(1L, 30L);
+  }
+
+  @Test
+  void aReaderThatCouldHaveStoppedEarlyGetsEachRowOnce() throws SQLException {
+    String ids = "SELECT id, kind FROM notes WHERE %s = 'kind 7' AND body > 'c' LIMIT 100";
+
+    assertThat(rows(ids.formatted("kind")))
+        .hasSizeBetween(50, 99)
+        .containsExactlyInAnyOrderElementsOf(rows(ids.formatted("lower(kind)")));
   }
 
   @Test

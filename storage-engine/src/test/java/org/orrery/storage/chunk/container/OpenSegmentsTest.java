@@ -99,6 +99,21 @@ class OpenSegmentsTest {
   }
 
   @Test
+  void pagesThatFillTheirRoomStayUntilARefreshOrUntilSumsNeedIt() {
+    var open = new OpenSegments(64, 8_000);
+
+    assertThat(open.admitsPage(3_000)).isTrue();
+    assertThat(open.admitsPage(1)).isFalse();
+    open.refresh();
+    assertThat(open.admitsPage(3_000)).isTrue();
+    open.keeps(1_000);
+    assertThat(open.admitsPage(1)).isFalse();
+    open.keeps(1_000);
+    assertThat(open.admitsPage(1_001)).isFalse();
+    assertThat(open.admitsPage(1_000)).isTrue();
+  }
+
+  @Test
   void aSegmentThatWasClosedIsRemovedWithItsChunk() throws Exception {
     shard.chunk.drop();
 
