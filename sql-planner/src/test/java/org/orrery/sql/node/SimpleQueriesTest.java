@@ -147,6 +147,10 @@ class SimpleQueriesTest {
           t WHERE a = 1 UNION SELECT FROM t WHERE a = # | t WHERE a = 1 UNION SELECT FROM t WHERE a = $1
           t JOIN u ON a = # WHERE b = 'x' AND c = # | t JOIN u ON a = $1 WHERE b = 'x' AND c = $2
           t WHERE EXISTS (SELECT FROM u WHERE a = #) | t WHERE EXISTS (SELECT FROM u WHERE a = $1)
+          t WHERE a = ANY (SELECT FROM u WHERE a = #) | t WHERE a = ANY (SELECT FROM u WHERE a = $1)
+          t WHERE a > f((SELECT FROM u WHERE a = #), 3) + 1 | t WHERE a > f((SELECT FROM u WHERE a = $1), 3) + 1
+          (SELECT '#' AS a, #::int8, 3) v | (SELECT $1 AS a, $2::pg_catalog.int4::int8, 3) v
+          (SELECT CASE a WHEN '#' THEN 1 END FROM t) v | (SELECT CASE a WHEN $1 THEN 1 END FROM t) v
           """)
   void furtherLiteralsAreTakenOutOnceTheyChange(String query, String shared) {
     var history = new ChangingLiterals();
@@ -171,6 +175,9 @@ class SimpleQueriesTest {
           UPDATE t SET a = coalesce('#', a), b = b * 1.# | UPDATE t SET a = coalesce($1, a), b = b * $2::pg_catalog.numeric
           UPDATE t SET a = (CASE WHEN b = '#' THEN '#' END)::text | UPDATE t SET a = (CASE WHEN b = $1 THEN $2 END)::text
           INSERT INTO t VALUES (md5('#'), ARRAY['#', 'x'], 1) | INSERT INTO t VALUES (md5($1), ARRAY[$2, 'x'], $3)
+          UPDATE t SET (a, b) = (SELECT FROM u WHERE a = #) | UPDATE t SET (a, b) = (SELECT FROM u WHERE a = $1)
+          MERGE INTO t USING (SELECT # p) v ON a WHEN MATCHED THEN UPDATE SET b = # | MERGE INTO t USING (SELECT $1::pg_catalog.int4 p) v ON a WHEN MATCHED THEN UPDATE SET b = $2
+          MERGE INTO t USING u ON a WHEN NOT MATCHED AND b = # THEN INSERT VALUES (#, 1) | MERGE INTO t USING u ON a WHEN NOT MATCHED AND b = $1 THEN INSERT VALUES ($2, $3)
           """)
   void writtenValuesGiveTheirLiteralsOnceTheyChange(String query, String shared) {
     var session = new SimpleQueries(BUILTINS, new ChangingLiterals());

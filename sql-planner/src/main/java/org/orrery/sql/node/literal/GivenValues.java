@@ -43,9 +43,11 @@ final class GivenValues {
   private static final Set<String> SOURCES = Set.of("unnest", "generate_series");
 
   private final SharedValues values;
+  private final InnerQueries inner;
 
-  GivenValues(SharedValues values) {
+  GivenValues(SharedValues values, InnerQueries inner) {
     this.values = values;
+    this.inner = inner;
   }
 
   /** Whether a value is made of literals and the present time alone. */
@@ -127,7 +129,7 @@ final class GivenValues {
           new Expression.MinMax(greatest, arguments.stream().map(this::within).toList(), position);
       case Expression.TypeCast(Expression operand, var type, int position) ->
           new Expression.TypeCast(within(operand), type, position);
-      default -> value;
+      default -> inner.of(value);
     };
   }
 

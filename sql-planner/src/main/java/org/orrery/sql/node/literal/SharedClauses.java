@@ -10,6 +10,9 @@ import org.orrery.sql.parser.ast.DeleteStatement;
 import org.orrery.sql.parser.ast.Expression;
 import org.orrery.sql.parser.ast.InsertStatement;
 import org.orrery.sql.parser.ast.MergeStatement;
+import org.orrery.sql.parser.ast.MergeStatement.MergeAction;
+import org.orrery.sql.parser.ast.MergeStatement.MergeWhen;
+import org.orrery.sql.parser.ast.Operands;
 import org.orrery.sql.parser.ast.PreparableStatement;
 import org.orrery.sql.parser.ast.QueryBody;
 import org.orrery.sql.parser.ast.SelectStatement;
@@ -47,8 +50,9 @@ final class SharedClauses {
   SharedClauses(TakenLiterals taken, FunctionRegistry builtins) {
     this.taken = taken;
     this.values = new SharedValues(taken, builtins);
-    this.given = new GivenValues(values);
-    this.conditions = new SharedConditions(taken, values, given, this::inner);
+    var inner = new InnerQueries(this::inner);
+    this.given = new GivenValues(values, inner);
+    this.conditions = new SharedConditions(taken, values, given, inner);
   }
 
   /** A statement with parameters in the places of the literals that are taken out. */
@@ -92,7 +96,7 @@ final class SharedClauses {
               onConflict(insert.onConflict()),
               insert.returning(),
               insert.position());
-      case MergeStatement merge -> taken.ifChanging(() -> merge(merge));
+      case MergeStatement merge -> merge(merge);
       default -> whole;
     };
   }
@@ -100,9 +104,10 @@ final class SharedClauses {
   private Assignment assignment(Assignment written) {
     int before = taken.count();
     Assignment shared = values.assignment(written);
-    return taken.count() > before || written.multiple()
+    return taken.count() > before
         ? shared
-        : new Assignment(written.targets(), false, computed(written.value()), written.position());
+        : new Assignment(
+            written.targets(), written.multiple(), computed(written.value()), written.position());
   }
 
   private Expression insertedValue(Expression written) {
@@ -120,17 +125,35 @@ final class SharedClauses {
     return new MergeStatement(
         with(merge.with()),
         merge.table(),
-        table(merge.source(), 0),
-        conditions.of(merge.condition()),
-        merge.whens(),
+        taken.ifChanging(() -> table(merge.source(), 0)),
+        taken.ifChanging(() -> conditions.of(merge.condition())),
+        Each.mapped(merge.whens(), this::when),
         merge.position());
+  }
+
+  private MergeWhen when(MergeWhen when) {
+    return new MergeWhen(
+        when.matched(), where(when.condition(), true), action(when.action()), when.position());
+  }
+
+  private MergeAction action(MergeAction action) {
+    return switch (action) {
+      case MergeAction.Update(var assignments, int position) ->
+          new MergeAction.Update(Each.mapped(assignments, this::assignment), position);
+      case MergeAction.Insert(var columns, var overriding, var row, int position)
+          when row != null ->
+          new MergeAction.Insert(
+              columns, overriding, Each.mapped(row, this::insertedValue), position);
+      default -> action;
+    };
   }
 
   private SelectStatement select(SelectStatement select) {
     WithClause with = with(select.with());
     QueryBody body =
         select.body() instanceof QueryBody.Select plain
-            ? selecting(plain, select.isBare() && plain.isOnlyTargets(), with != null)
+            ? selecting(
+                plain, select.isBare() && plain.isOnlyTargets(), with != null, select.orderBy())
             : taken.ifChanging(() -> branch(select.body(), 0));
     List<SortItem> order =
         hasGroupingSets(body)
@@ -154,7 +177,7 @@ final class SharedClauses {
 
   private QueryBody branch(QueryBody body, int depth) {
     return switch (body) {
-      case QueryBody.Select plain -> selecting(plain, false, false);
+      case QueryBody.Select plain -> selecting(plain, false, false, List.of());
       case QueryBody.Values(var rows, int position) when rows.size() <= ROWS_MAX ->
           new QueryBody.Values(rows.stream().map(given::of).toList(), position);
       case QueryBody.Nested(var query, int position) ->
@@ -168,10 +191,13 @@ final class SharedClauses {
   }
 
   private QueryBody.Select selecting(
-      QueryBody.Select body, boolean isOnlyTargets, boolean hasWith) {
+      QueryBody.Select body, boolean isOnlyTargets, boolean hasWith, List<SortItem> order) {
     boolean hasSets = hasGroupingSets(body);
     List<TargetItem> targets =
-        hasSets ? body.targets() : Each.mapped(body.targets(), each -> target(each, isOnlyTargets));
+        hasSets || hasSubqueryInKey(body, order)
+            ? body.targets()
+            : Each.mapped(
+                body.targets(), each -> target(each, isOnlyTargets, !body.from().isEmpty()));
     List<TableRef> from =
         !hasWith && body.from().size() == 1 && body.from().getFirst() instanceof TableRef.Subquery
             ? List.of(table(body.from().getFirst(), 0))
@@ -191,6 +217,21 @@ final class SharedClauses {
         && !Each.all(
             select.groupBy().elements(),
             QueryBody.GroupingElement.GroupingExpression.class::isInstance);
+  }
+
+  /**
+   * Whether a key may repeat a column that has a subquery. With a parameter the column would be
+   * another expression, and a volatile one would get another value than the key.
+   */
+  private static boolean hasSubqueryInKey(QueryBody.Select body, List<SortItem> order) {
+    return Each.any(order, key -> InnerQueries.areIn(key.expression()))
+        || Each.any(body.distinct().on(), InnerQueries::areIn)
+        || (body.groupBy() != null
+            && Each.any(
+                body.groupBy().elements(),
+                each ->
+                    each instanceof QueryBody.GroupingElement.GroupingExpression key
+                        && InnerQueries.areIn(key.expression())));
   }
 
   private static QueryBody.Select withClauses(
@@ -275,16 +316,30 @@ final class SharedClauses {
   }
 
   /** A column of a query. Its name stays. */
-  private TargetItem target(TargetItem item, boolean isWithoutTables) {
+  private TargetItem target(TargetItem item, boolean isOnlyTargets, boolean hasTables) {
     Expression shared =
         switch (item.expression()) {
-          case Expression any when !isWithoutTables ->
-              taken.ifChanging(() -> given.searches(conditions.subquery(any)));
-          case Expression.FunctionCall call when call.orderBy().isEmpty() && call.over() == null ->
-              values.call(call);
-          default -> conditions.subquery(item.expression());
+          case Expression.FunctionCall call
+              when isOnlyTargets && call.orderBy().isEmpty() && call.over() == null ->
+              conditions.subquery(values.call(call));
+          case Expression any when !hasTables && isGivenColumn(item) -> computed(any);
+          case Expression.Case choice when !hasCalls(choice) -> computed(choice);
+          case Expression any when isOnlyTargets -> conditions.subquery(any);
+          default -> taken.ifChanging(() -> given.searches(conditions.subquery(item.expression())));
         };
     return new TargetItem(shared, item.alias(), item.position());
+  }
+
+  /** A number's parameter has a cast, which would give the column its name. */
+  private static boolean isGivenColumn(TargetItem item) {
+    return GivenValues.isGiven(item.expression())
+        && (item.alias() != null || Literal.of(item.expression()) == null);
+  }
+
+  /** Whether a value may be volatile, so that it must stay equal to a key that repeats it. */
+  private static boolean hasCalls(Expression value) {
+    return InnerQueries.areIn(value)
+        || Operands.anyMatch(value, Expression.FunctionCall.class::isInstance);
   }
 
   private static boolean isOfOneTable(QueryBody.Select body) {
@@ -360,7 +415,7 @@ final class SharedClauses {
             rule.target(),
             rule.update(),
             rule.assignments().stream().map(this::assignment).toList(),
-            rule.where(),
+            where(rule.where(), true),
             rule.position());
   }
 

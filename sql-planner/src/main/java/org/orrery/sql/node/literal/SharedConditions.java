@@ -6,7 +6,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.sql.parser.ast.Expression;
-import org.orrery.sql.parser.ast.SelectStatement;
 
 /**
  * Takes out the literals that a condition compares with a column: there a parameter gets the
@@ -29,17 +28,14 @@ final class SharedConditions {
   private final TakenLiterals taken;
   private final SharedValues values;
   private final GivenValues given;
-  private final UnaryOperator<SelectStatement> subqueries;
+  private final InnerQueries inner;
 
   SharedConditions(
-      TakenLiterals taken,
-      SharedValues values,
-      GivenValues given,
-      UnaryOperator<SelectStatement> subqueries) {
+      TakenLiterals taken, SharedValues values, GivenValues given, InnerQueries inner) {
     this.taken = taken;
     this.values = values;
     this.given = given;
-    this.subqueries = subqueries;
+    this.inner = inner;
   }
 
   Expression of(Expression condition) {
@@ -65,7 +61,7 @@ final class SharedConditions {
           new Expression.InList(column, Each.mapped(list, values::value), negated, position);
       case Expression.InList list -> taken.ifChanging(() -> listed(list));
       case Expression.InSubquery(Expression operand, var query, boolean negated, int position) ->
-          new Expression.InSubquery(changing(operand), subqueries.apply(query), negated, position);
+          new Expression.InSubquery(changing(operand), inner.of(query), negated, position);
       case Expression.QuantifiedArray any -> taken.ifChanging(() -> quantified(any));
       case Expression.PatternMatch match -> taken.ifChanging(() -> match(match, isConjunct));
       default -> taken.ifChanging(() -> subquery(expression));
@@ -95,7 +91,7 @@ final class SharedConditions {
     return COMPARISONS.contains(symbol) || SEARCHES.contains(symbol)
         ? new Expression.OperatorCall(
             call.operator(), changing(left), changing(call.right()), call.position())
-        : call;
+        : subquery(call);
   }
 
   /** The planner decides a comparison of constants, and with it the conditions around it. */
@@ -158,15 +154,14 @@ final class SharedConditions {
         : changing(operand);
   }
 
-  /** Of EXISTS or a subquery of one value; any other expression stays. */
+  /**
+   * Of the subqueries in an expression; at once only if it is EXISTS or a subquery of one value.
+   */
   Expression subquery(Expression expression) {
-    return switch (expression) {
-      case Expression.Exists(var query, int position) ->
-          new Expression.Exists(subqueries.apply(query), position);
-      case Expression.ScalarSubquery(var query, int position) ->
-          new Expression.ScalarSubquery(subqueries.apply(query), position);
-      default -> expression;
-    };
+    return expression instanceof Expression.Exists
+            || expression instanceof Expression.ScalarSubquery
+        ? inner.of(expression)
+        : taken.ifChanging(() -> inner.of(expression));
   }
 
   private static boolean isShortList(List<Expression> list) {
