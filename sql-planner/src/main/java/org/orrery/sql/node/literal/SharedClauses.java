@@ -330,10 +330,19 @@ final class SharedClauses {
     return new TargetItem(shared, item.alias(), item.position());
   }
 
-  /** A number's parameter has a cast, which would give the column its name. */
+  /**
+   * A number's parameter has a cast, which would give the column its name. A pattern stays, since
+   * its beginning may leave out partitions or bound a branch of an OR.
+   */
   private static boolean isGivenColumn(TargetItem item) {
     return GivenValues.isGiven(item.expression())
-        && (item.alias() != null || Literal.of(item.expression()) == null);
+        && (item.alias() != null || Literal.of(item.expression()) == null)
+        && !Operands.anyMatch(item.expression(), SharedClauses::mayBePattern);
+  }
+
+  private static boolean mayBePattern(Expression value) {
+    return value instanceof Expression.StringLiteral(String text, int _)
+        && (text.contains("%") || text.startsWith("^"));
   }
 
   /** Whether a value may be volatile, so that it must stay equal to a key that repeats it. */
