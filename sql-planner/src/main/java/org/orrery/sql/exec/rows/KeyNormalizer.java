@@ -43,21 +43,28 @@ final class KeyNormalizer {
   private final boolean isTrimmed;
   private final SqlType type;
   private final boolean isCanonical;
-  private final BytesInterner interner;
+
+  /** Null for integers, times and floats. */
+  private final @Nullable BytesInterner interner;
+
   private long[] normalized = new long[0];
   private int[] notNull = new int[0];
   private int[] firstRows = new int[0];
 
   KeyNormalizer(SqlType type) {
-    this(type, new BytesInterner());
+    this(
+        type,
+        type.kind() == PhysicalKind.LONG || type.kind() == PhysicalKind.DOUBLE
+            ? null
+            : new BytesInterner());
   }
 
   /** The values of another normalizer, for another thread to look up. Neither may add any more. */
   KeyNormalizer(KeyNormalizer complete) {
-    this(complete.type, new BytesInterner(complete.interner));
+    this(complete.type, complete.interner == null ? null : new BytesInterner(complete.interner));
   }
 
-  private KeyNormalizer(SqlType type, BytesInterner interner) {
+  private KeyNormalizer(SqlType type, @Nullable BytesInterner interner) {
     this.interner = interner;
     this.isTrimmed = type.oid() == BuiltinTypes.BPCHAR.oid();
     this.type = type;
@@ -132,16 +139,22 @@ final class KeyNormalizer {
 
   /** The values that have become these longs. */
   Vector values(LongVector longs, int count) {
-    return type.kind() == PhysicalKind.LONG ? longs : interner.strings(longs, count);
+    return type.kind() == PhysicalKind.LONG ? longs : interner().strings(longs, count);
   }
 
   void expectLike(KeyNormalizer other) {
-    interner.expectLike(other.interner);
+    if (interner != null) {
+      interner.expectLike(other.interner());
+    }
+  }
+
+  private BytesInterner interner() {
+    return Objects.requireNonNull(interner);
   }
 
   /** Whether some values were interned. */
   boolean hasInterned() {
-    return interner.count() > 0;
+    return interner != null && interner.count() > 0;
   }
 
   private long[] longs(Vector vector, int @Nullable [] selection, int count, boolean isAdding) {
@@ -262,7 +275,7 @@ final class KeyNormalizer {
     int left = nulls == null ? count : NullKernels.select(nulls, false, selection, count, notNull);
     Dictionary dictionary = vector.dictionary();
     int[] codes = vector.codes();
-    int[] ids = dictionary == null || codes == null ? null : interner.idsOf(dictionary, count);
+    int[] ids = dictionary == null || codes == null ? null : interner().idsOf(dictionary, count);
     if (ids == null || codes == null) {
       internAll(vector, rows, left, isAdding);
       return normalized;
@@ -282,7 +295,7 @@ final class KeyNormalizer {
 
   private void internAll(BytesVector vector, int @Nullable [] rows, int count, boolean isAdding) {
     if (!isCanonical) {
-      interner.ids(vector, rows, count, isTrimmed, isAdding, normalized);
+      interner().ids(vector, rows, count, isTrimmed, isAdding, normalized);
       return;
     }
     for (int i = 0; i < count; i++) {
@@ -321,11 +334,11 @@ final class KeyNormalizer {
   }
 
   private long intern(byte[] bytes, boolean isAdding) {
-    int id = interner.id(bytes, 0, bytes.length, isAdding);
+    int id = interner().id(bytes, 0, bytes.length, isAdding);
     return id < 0 ? UNKNOWN : id;
   }
 
   long retainedBytes() {
-    return interner.retainedBytes() + 8L * normalized.length;
+    return (interner == null ? 0 : interner.retainedBytes()) + 8L * normalized.length;
   }
 }
