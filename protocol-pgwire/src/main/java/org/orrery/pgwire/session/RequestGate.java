@@ -87,8 +87,17 @@ public final class RequestGate {
       }
       lock.lock();
       try {
-        isCancelled = false;
-        queue.addLast(this);
+        admit();
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    @GuardedBy("lock")
+    private void admit() {
+      isCancelled = false;
+      queue.addLast(this);
+      try {
         awaitTurn();
         sinceNanos = clock.nanos();
         admitted.add(this);
@@ -99,7 +108,6 @@ public final class RequestGate {
       } finally {
         queue.remove(this);
         wakeFirst();
-        lock.unlock();
       }
     }
 
