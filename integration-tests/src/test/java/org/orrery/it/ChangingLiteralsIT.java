@@ -89,6 +89,21 @@ class ChangingLiteralsIT extends HypertableSession {
         "u WHERE #000 IN (id, f)",
         "u WHERE (id, name) IN ((#000, 'n#000'), (#001, 'n#001'))",
         "u WHERE to_tsvector('simple', name) @@ plainto_tsquery('simple', 'n#000')",
+        "u GROUP BY id HAVING id = #000",
+        "d WHERE doc @? '$.n#000 ? (@ == #000)'",
+        "d WHERE doc ?| ARRAY['n#000', 'n#001']",
+        "h WHERE date_trunc('day', at) = '1970-01-2#'",
+        "h WHERE time_bucket('1 day', at) BETWEEN '1970-01-2#' AND '1970-01-2# 12:00'",
+        "h WHERE at::date = '1970-01-2#'",
+        "u WHERE f BETWEEN #000.5 AND #002"
+      })
+  void aSharedPlanOfOneTableLosesNoIndex(String query) throws SQLException {
+    assertLaterLiteralsReadNoMore(query);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "u, to_tsquery('simple', 'n#00:*') q WHERE to_tsvector('simple', name) @@ q",
         "u JOIN (VALUES (#000), (#001)) v (id) USING (id)",
         "u WHERE id IN (VALUES (#000), (#001))",
@@ -106,21 +121,18 @@ class ChangingLiteralsIT extends HypertableSession {
         "u, (SELECT #000 AS k) v WHERE k = 0 OR id = k",
         "u JOIN (SELECT #000 AS id UNION ALL SELECT #001::int) v USING (id)",
         "u WHERE id = ANY (ARRAY(SELECT id FROM u WHERE name = 'n#000'))",
-        "u GROUP BY id HAVING id = #000",
-        "d WHERE doc @? '$.n#000 ? (@ == #000)'",
-        "d WHERE doc ?| ARRAY['n#000', 'n#001']",
-        "h WHERE date_trunc('day', at) = '1970-01-2#'",
-        "h WHERE time_bucket('1 day', at) BETWEEN '1970-01-2#' AND '1970-01-2# 12:00'",
-        "h WHERE at::date = '1970-01-2#'",
         "(WITH RECURSIVE r AS (SELECT id FROM u WHERE id = #000 UNION ALL SELECT u.id FROM u JOIN r"
             + " ON u.id = r.id + 1 AND r.id % 10 < 3) TABLE r) r",
-        "u WHERE f BETWEEN #000.5 AND #002",
         "u WHERE id = #000 UNION ALL SELECT 1 FROM u WHERE name = 'n#001'",
         "u a JOIN u b ON b.id = a.id AND a.name = 'n#000'",
         "u LEFT JOIN o ON o.u = u.id AND o.state = 's#' WHERE u.id = #00#",
         "u WHERE id = #00# AND EXISTS (SELECT FROM o WHERE o.u = u.id AND state = 's#')"
       })
-  void aSharedPlanLosesNoIndex(String query) throws SQLException {
+  void aSharedPlanOfJoinsAndSubqueriesLosesNoIndex(String query) throws SQLException {
+    assertLaterLiteralsReadNoMore(query);
+  }
+
+  private void assertLaterLiteralsReadNoMore(String query) throws SQLException {
     long first = rowsRead(query.replace('#', '1'));
 
     assertThat(first).isBetween(1L, 1000L);
