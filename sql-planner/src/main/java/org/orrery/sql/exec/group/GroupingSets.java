@@ -3,6 +3,7 @@ package org.orrery.sql.exec.group;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -125,14 +126,19 @@ public final class GroupingSets {
       }
       return;
     }
-    for (int i = 0; i < direct.size(); i++) {
+    inTurn(direct, set -> set.add(batch));
+    if (partitions != null && share != null && first().wantsPartitions(share)) {
+      moveTo(partitions.get());
+    }
+  }
+
+  /** Thousands of sets can fill the heap between two counts, with their work space alone. */
+  private static void inTurn(List<Grouping> sets, Consumer<Grouping> work) {
+    for (int i = 0; i < sets.size(); i++) {
       if (i % FEW_SETS == FEW_SETS - 1) {
         HeapGuard.requireAgain(STEP_BYTES);
       }
-      direct.get(i).add(batch);
-    }
-    if (partitions != null && share != null && first().wantsPartitions(share)) {
-      moveTo(partitions.get());
+      work.accept(sets.get(i));
     }
   }
 
@@ -159,16 +165,18 @@ public final class GroupingSets {
 
   /** All sets in the plan's order, each with all rows so far. None waits from now on. */
   public List<Grouping> completed() {
-    for (Grouping set : waiting) {
-      set.addGroupsOf(
-          direct.stream()
-              .filter(set::isWithin)
-              .min(Comparator.comparingInt(Grouping::groupCount))
-              .orElseThrow());
-      direct.add(set);
-    }
+    inTurn(waiting, this::complete);
     waiting.clear();
     return all;
+  }
+
+  private void complete(Grouping set) {
+    set.addGroupsOf(
+        direct.stream()
+            .filter(set::isWithin)
+            .min(Comparator.comparingInt(Grouping::groupCount))
+            .orElseThrow());
+    direct.add(set);
   }
 
   /** See {@link Grouping#merge}. */
@@ -184,12 +192,13 @@ public final class GroupingSets {
         other.share.set(0);
       }
     }
-    for (Grouping set : direct) {
-      set.merge(
-          others.stream().map(other -> other.all.get(set.setNumber())).toList(),
-          isLast,
-          this::recountGrowth);
-    }
+    inTurn(
+        direct,
+        set ->
+            set.merge(
+                others.stream().map(other -> other.all.get(set.setNumber())).toList(),
+                isLast,
+                this::recountGrowth));
     if (grows) {
       others.forEach(GroupingSets::discard);
       recount();
@@ -251,11 +260,11 @@ public final class GroupingSets {
     memory.set(bytes);
     boolean stops = !memory.mayDouble() && grows();
     if (stops) {
-      direct.forEach(Grouping::stopGrowing);
+      inTurn(direct, Grouping::stopGrowing);
       recount();
     }
     if (scatter == null && (stops || memory.isTight()) && level < SpillPartitions.LEVELS_MAX) {
-      completed().forEach(set -> set.admitNoMore(level));
+      inTurn(completed(), set -> set.admitNoMore(level));
     }
   }
 
