@@ -2,7 +2,6 @@ package org.orrery.sql.exec.operator;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
@@ -74,16 +73,21 @@ final class ReadAhead implements Operator {
     if (Each.any(Pipelines.links(plan), link -> SpreadScanOperator.suits(link, factory))) {
       return null;
     }
-    Function<SharedInput, ReadAhead> reader =
-        input -> new ReadAhead(input, input::start, plan.types());
     if (Pipelines.scan(plan) == null) {
       // A join reads its right input only when a row is asked for.
-      return SharedInput.alone(plan, factory, reader);
+      return SharedInput.alone(plan, factory, input -> ofJoins(input, plan.types()));
     }
     var input = new SharedInput(plan, factory, List.of(), null);
-    ReadAhead rows = reader.apply(input);
+    var rows = new ReadAhead(input, input::start, plan.types());
     rows.owned = input;
     return rows;
+  }
+
+  /** Joins that have exchanged their sides may have no scan left. Their operators can rewind. */
+  private static Operator ofJoins(SharedInput input, List<SqlType> types) {
+    return input.separableSplits() == null
+        ? input.start()
+        : new ReadAhead(input, input::start, types);
   }
 
   /** Whether threads could run a plan for stretches of its scan, and that may be long. */
