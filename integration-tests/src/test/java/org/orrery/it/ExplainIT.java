@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.orrery.it.harness.RowSet;
 
 /** EXPLAIN in the shapes that people and tools read. */
@@ -27,7 +29,11 @@ class ExplainIT extends HypertableSession {
         "SELECT compress_chunk(c) FROM show_chunks('metrics', older_than => '2026-01-02Z'::"
             + "timestamptz) c",
         "CREATE TABLE devices (id int PRIMARY KEY, name text)",
-        "INSERT INTO devices VALUES (0, 'a'), (1, 'b'), (2, 'c')");
+        "INSERT INTO devices VALUES (0, 'a'), (1, 'b'), (2, 'c')",
+        "CREATE TABLE tickets (id int PRIMARY KEY, owner int, due int, state text)",
+        "CREATE INDEX by_owner ON tickets (owner, due DESC)",
+        "INSERT INTO tickets SELECT i, i % 10, i * 7 % 20000, 's' || i % 3"
+            + " FROM generate_series(1, 20000) i");
   }
 
   private String explain(String sql) throws SQLException {
@@ -49,6 +55,60 @@ class ExplainIT extends HypertableSession {
               ->  Custom Scan (ColumnarScan) on a chunk
               ->  Seq Scan on a chunk\
             """);
+  }
+
+  /** The plan of a run, without its figures. */
+  private String ran(String sql) throws SQLException {
+    return explain("(ANALYZE, COSTS off, TIMING off, SUMMARY off) " + sql)
+        .replaceAll(" \\(actual .*\\)|\n *Rows Removed.*", "");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ORDER BY id LIMIT 5                        | Index Scan using tickets_pkey on tickets
+          ORDER BY id DESC LIMIT 5 OFFSET 5          | Index Scan Backward using tickets_pkey on tickets
+          ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED | Index Scan using tickets_pkey on tickets
+          WHERE owner = 3 ORDER BY due DESC LIMIT 5  | Index Scan using by_owner on tickets
+          WHERE owner = 3 ORDER BY due LIMIT 5       | Index Scan Backward using by_owner on tickets
+          """)
+  void anIndexThatGivesTheOrderTakesThePlaceOfTheSort(String clauses, String scan)
+      throws SQLException {
+    String sql = "SELECT state FROM tickets " + clauses;
+
+    assertThat(explain("(COSTS off) " + sql))
+        .contains(scan)
+        .doesNotContain("Sort")
+        .isEqualTo(ran(sql));
+  }
+
+  @Test
+  void aSortStaysWhereNoIndexHasAllItsKeysOrAllRowsAreRead() throws SQLException {
+    assertThat(explain("SELECT * FROM tickets ORDER BY owner, state LIMIT 5"))
+        .contains("Sort Key: owner, state", "Index Scan using by_owner");
+    assertThat(explain("SELECT * FROM tickets ORDER BY state LIMIT 5"))
+        .contains("Sort Key: state", "Seq Scan");
+    assertThat(explain("SELECT * FROM tickets ORDER BY id")).contains("Sort Key: id", "Seq Scan");
+    assertThat(explain("SELECT * FROM tickets ORDER BY id LIMIT -1")).contains("Seq Scan");
+  }
+
+  @Test
+  void analyzeShowsTheSortOfARunThatGaveItsIndexUp() throws SQLException {
+    String sql =
+        "SELECT * FROM tickets WHERE state || '' = 'none' ORDER BY owner, due DESC LIMIT 5";
+
+    assertThat(explain(sql)).contains("Index Scan using by_owner").doesNotContain("Sort");
+    assertThat(ran(sql)).contains("Sort Key: owner, due DESC", "Seq Scan on tickets");
+  }
+
+  @Test
+  void analyzeNamesTheIndexThatFindsTheKeysOfAJoin() throws SQLException {
+    assertThat(ran("SELECT state FROM devices JOIN tickets USING (id)"))
+        .containsPattern("Index Scan using tickets_pkey on tickets\n *Index Keys: from the join");
+    assertThat(ran("SELECT state FROM devices d JOIN tickets t ON d.id = t.due"))
+        .contains("Seq Scan on tickets");
   }
 
   @Test

@@ -109,6 +109,24 @@ class AllocationBudgetTest {
     }
   }
 
+  @Test
+  void theRoundsOfARecursionOverALargeTableKeepTheirOperators(@TempDir Path directory)
+      throws IOException {
+    try (var engine = new TestEngine(directory);
+        SqlSession session = engine.sql().open(Map.of("user", "postgres"), new SilentClient())) {
+      session.simpleQuery(
+          "CREATE TABLE chain (id int PRIMARY KEY, next int);"
+              + " INSERT INTO chain SELECT g, g + 1 FROM generate_series(1, 20000) g",
+          new NoRows());
+      String sql =
+          "WITH RECURSIVE r AS (SELECT $1::int AS next UNION ALL SELECT c.next FROM r"
+              + " JOIN chain c ON c.id = r.next) SELECT count(*) FROM r";
+      session.parse(sql, sql, new int[0]);
+
+      assertThat(allocated(session, sql, 1) / 20_000).as("bytes a round").isLessThan(2_000);
+    }
+  }
+
   /** The median leaves out the runs that load classes, decode a block or let an array grow. */
   private long medianBytes(SqlSession session, String sql) {
     session.parse(sql, sql, new int[0]);

@@ -517,7 +517,8 @@ EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) SELECT b.at FROM tickets a
 --> Hash Join (actual rows=7386 loops=1)
 -->   Hash Cond: (tickets.desk = tickets_1.desk)
 -->   Join Filter: ((tickets.at > tickets_1.at) AND (tickets.at < (tickets_1.at + 5000)))
--->   ->  Seq Scan on tickets (actual rows=7400 loops=1)
+-->   ->  Index Scan using tickets_desk_at_idx on tickets (actual rows=7400 loops=1)
+-->         Index Keys: from the join
 -->   ->  Index Scan using tickets_state_idx on tickets tickets_1 (actual rows=11 loops=1)
 -->         Index Cond: (state = 'open'::text)
 -->   Look-ups

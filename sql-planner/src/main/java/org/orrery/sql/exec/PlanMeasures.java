@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.storage.api.IndexOrder;
 
 /** What the operators of a plan gave and how long they took, for EXPLAIN ANALYZE. Thread-safe. */
 public final class PlanMeasures {
@@ -59,6 +60,8 @@ public final class PlanMeasures {
     private int operators;
     private int loops;
     private @Nullable Object lastRun;
+    private volatile int index;
+    private volatile @Nullable InOrder order;
 
     /** What another node's operators have counted of the same run. */
     public void add(Counts other) {
@@ -134,6 +137,26 @@ public final class PlanMeasures {
       rowsOfChunks.computeIfAbsent(chunkId, _ -> new LongAdder()).add(kept);
     }
 
+    /** A scan begins to read by the index with this OID, or by none for 0. */
+    public void goesBy(int oid) {
+      index = oid;
+    }
+
+    /** What {@link #goesBy} was told last. */
+    public int index() {
+      return index;
+    }
+
+    /** A scan gives its rows in an index's order; null if it has given that up. */
+    public void goesIn(@Nullable InOrder given) {
+      order = given;
+    }
+
+    /** What {@link #goesIn} was told last. */
+    public @Nullable InOrder order() {
+      return order;
+    }
+
     /** How often it ran. */
     public synchronized int loops() {
       return loops;
@@ -170,6 +193,13 @@ public final class PlanMeasures {
       return (double) nanos.sum() / Math.max(1, operators);
     }
   }
+
+  /**
+   * The order in which a scan gives the rows of a sort.
+   *
+   * @param hasAllKeys whether nothing is left to sort
+   */
+  public record InOrder(IndexOrder index, boolean hasAllKeys) {}
 
   /** The counts of a {@link Measure}. */
   public record Counts(

@@ -38,6 +38,7 @@ final class PlanDescriber {
   private final Substitutes substitutes;
   private final PlanNames names;
   private final OperatorFactory factory;
+  private final ChosenIndexes indexes;
   private final boolean isVerbose;
 
   /** Results whose plans are described already, below the first that reads them. */
@@ -49,6 +50,7 @@ final class PlanDescriber {
     this.substitutes = new Substitutes(context.measures());
     this.names = new PlanNames(root, catalog, context.format(), substitutes);
     this.factory = new OperatorFactory(context);
+    this.indexes = new ChosenIndexes(catalog, factory);
     this.isVerbose = isVerbose;
   }
 
@@ -77,6 +79,13 @@ final class PlanDescriber {
       within.addFirst(operator);
       operator = substitutes.shown(Plans.inputs(operator).getFirst());
     }
+    if (operator instanceof PhysicalPlan.Limit limit) {
+      indexes.expect(limit);
+    } else if (operator instanceof PhysicalPlan.Sort sort
+        && indexes.spare(sort)
+        && within.stream().noneMatch(PhysicalPlan.Filter.class::isInstance)) {
+      return below(sort, within, details);
+    }
     // As in PostgreSQL, a scan's conditions name its own columns alone.
     boolean isQualified =
         isVerbose || (names.hasSeveralRelations() && names.alias(operator) == null);
@@ -98,9 +107,18 @@ final class PlanDescriber {
     addSubplans(inputs, operator);
     within.forEach(each -> addSubplans(inputs, each));
     PlanTitle title =
-        PlanTitle.of(operator, catalog, isVerbose)
+        PlanTitle.of(operator, catalog, indexes, isVerbose)
             .as(names.alias(operator), names.relation(operator));
     return new PlanNode(plan, null, title.text(), title.facts(), details, inputs, null);
+  }
+
+  /** The scan below a sort that is not needed, with what the projections above the sort add. */
+  private PlanNode below(
+      PhysicalPlan.Sort sort, List<PhysicalPlan> projections, Map<String, Object> details) {
+    PlanNode scan = node(sort.input());
+    scan.details().putAll(details);
+    projections.forEach(each -> addSubplans(scan.inputs(), each));
+    return scan;
   }
 
   private void addSubplans(List<PlanNode> inputs, PhysicalPlan plan) {
@@ -140,21 +158,7 @@ final class PlanDescriber {
     switch (plan) {
       case PhysicalPlan.Values values when values.rows().size() == 0 ->
           details.put("One-Time Filter", "false");
-      case PhysicalPlan.TableScan scan -> {
-        IndexPath path = IndexPath.of(scan, catalog);
-        boolean isChunks = scan.table().partitioning() != null;
-        if (path != null && !path.terms().isEmpty()) {
-          addTerms(details, path.terms(), names.columns(scan, isQualified));
-        } else if (path != null) {
-          addBounds(details, scan, path.bounds());
-        } else if (isChunks && !scan.bounds().isEmpty()) {
-          addBounds(details, scan, scan.bounds());
-        }
-        addFilter(
-            details,
-            path == null ? scan.filter() : path.rest(scan),
-            names.columns(scan, isQualified));
-      }
+      case PhysicalPlan.TableScan scan -> addConditions(details, scan, isQualified);
       case PhysicalPlan.SystemScan scan when scan.source() instanceof CurrentRow row ->
           details.put("TID Cond", "CURRENT OF " + Deparser.identifier(row.cursor()));
       case PhysicalPlan.Sort sort ->
@@ -172,6 +176,24 @@ final class PlanDescriber {
         // Its title says it all.
       }
     }
+  }
+
+  private void addConditions(
+      Map<String, Object> details, PhysicalPlan.TableScan scan, boolean isQualified) {
+    ChosenIndexes.Use use = indexes.of(scan);
+    IndexPath path = use == null ? null : use.path();
+    List<String> columns = names.columns(scan, isQualified);
+    if (path != null && !path.terms().isEmpty()) {
+      addTerms(details, path.terms(), columns);
+    } else if (path != null && !path.bounds().isEmpty()) {
+      addBounds(details, scan, path.bounds());
+    } else if (scan.table().partitioning() != null && !scan.bounds().isEmpty()) {
+      addBounds(details, scan, scan.bounds());
+    }
+    if (use != null && use.isByJoin()) {
+      details.put("Index Keys", "from the join");
+    }
+    addFilter(details, path == null ? scan.filter() : path.rest(scan), columns);
   }
 
   private void addKeys(

@@ -15,7 +15,6 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.parser.deparse.Deparser;
-import org.orrery.sql.plan.bounds.IndexPath;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -44,13 +43,14 @@ record PlanTitle(String text, Map<String, Object> facts) {
   }
 
   /** The title of an operator over a catalog's relations. */
-  static PlanTitle of(PhysicalPlan plan, Catalog catalog, boolean isVerbose) {
+  static PlanTitle of(
+      PhysicalPlan plan, Catalog catalog, ChosenIndexes indexes, boolean isVerbose) {
     return switch (plan) {
       case PhysicalPlan.Values values ->
           values.rows().size() > 1
               ? of("Values Scan on \"*VALUES*\"", "Values Scan")
               : of("Result");
-      case PhysicalPlan.TableScan scan -> scan(scan, catalog, isVerbose);
+      case PhysicalPlan.TableScan scan -> scan(scan, catalog, indexes.of(scan), isVerbose);
       case PhysicalPlan.SystemScan scan when scan.source() instanceof CurrentRow ->
           of("Tid Scan on " + scan.name(), "Tid Scan", "Relation Name", scan.name());
       case PhysicalPlan.SystemScan scan ->
@@ -110,18 +110,28 @@ record PlanTitle(String text, Map<String, Object> facts) {
         "Custom Scan (" + provider + ")" + on, "Custom Scan", "Custom Plan Provider", provider);
   }
 
-  private static PlanTitle scan(PhysicalPlan.TableScan scan, Catalog catalog, boolean isVerbose) {
+  private static PlanTitle scan(
+      PhysicalPlan.TableScan scan,
+      Catalog catalog,
+      ChosenIndexes.@Nullable Use use,
+      boolean isVerbose) {
     String relation = relation(scan.table(), catalog, isVerbose);
-    IndexPath path = IndexPath.of(scan, catalog);
     PlanTitle title;
     if (scan.table().partitioning() != null && scan.chunks() == null) {
       title = custom("ChunkAppend", " on " + relation);
-    } else if (path == null) {
+    } else if (use == null) {
       title = of("Seq Scan on " + relation, "Seq Scan");
     } else {
-      String index = path.index().name();
+      String index = use.path().index().name();
       title =
-          of("Index Scan using " + index + " on " + relation, "Index Scan", "Index Name", index);
+          of(
+              "Index Scan %susing %s on %s"
+                  .formatted(use.isBackward() ? "Backward " : "", index, relation),
+              "Index Scan",
+              "Scan Direction",
+              use.isBackward() ? "Backward" : "Forward",
+              "Index Name",
+              index);
     }
     return title.on(scan.table(), catalog, isVerbose);
   }

@@ -172,7 +172,7 @@ public final class FragmentRunner {
     var scan = (PhysicalPlan.TableScan) Pipelines.links(plan).getLast();
     int[] columns = scan.columns().stream().mapToInt(Integer::intValue).toArray();
     var request = new ScanRequest(scan.table(), columns, ALL, run.ranges(), null);
-    var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, false));
+    var splits = new ScanSplits(request, List.of(), bound, new ScanSplits.Reads(counters, 0));
     if (parts instanceof DealtPortions dealt) {
       splits.addToPortions(dealt.openers(request, scan.types(), files));
       return splits;

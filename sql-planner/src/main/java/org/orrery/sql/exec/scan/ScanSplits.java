@@ -139,9 +139,9 @@ public final class ScanSplits implements SharedWork {
   /**
    * What counts the scan and its rows.
    *
-   * @param isLookup whether an index says which rows to look at
+   * @param index OID of the index that says which rows to look at; 0 for none
    */
-  public record Reads(ReadCounters counters, boolean isLookup) {}
+  public record Reads(ReadCounters counters, int index) {}
 
   /**
    * The splits of a request.

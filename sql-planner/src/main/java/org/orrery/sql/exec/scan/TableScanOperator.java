@@ -223,8 +223,8 @@ public final class TableScanOperator implements Operator {
     var counters = context.session(TransactionCounters.class);
     int index = scan.indexes().with(further);
     return index == 0
-        ? new ScanSplits.Reads(counters.scansOf(scan.table().tableOid()), false)
-        : new ScanSplits.Reads(counters.lookupsBy(index), true);
+        ? new ScanSplits.Reads(counters.scansOf(scan.table().tableOid()), 0)
+        : new ScanSplits.Reads(counters.lookupsBy(index), index);
   }
 
   /**
@@ -336,6 +336,9 @@ public final class TableScanOperator implements Operator {
     if (!hasBegun) {
       hasBegun = true;
       splits.begin();
+      if (measure != null) {
+        measure.goesBy(splits.reads().index());
+      }
     }
     context.checkCancelled();
     if (filter != null) {
@@ -491,7 +494,7 @@ public final class TableScanOperator implements Operator {
   }
 
   private void count(int tested, int kept) {
-    rowsRead += splits.reads().isLookup() ? kept : tested;
+    rowsRead += splits.reads().index() == 0 ? tested : kept;
     rejectedCount += tested - kept;
   }
 

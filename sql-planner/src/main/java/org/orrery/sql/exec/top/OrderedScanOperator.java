@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.top;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -11,6 +12,8 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.PlanMeasures.InOrder;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
@@ -59,6 +62,14 @@ public final class OrderedScanOperator implements Operator {
     /** Perhaps all rows, of which the later ones are sooner sorted than looked up. */
     ANY
   }
+
+  /**
+   * An index for a sort.
+   *
+   * @param rareRows see {@link RareValues#rowsBeside}
+   */
+  private record Choice(
+      PhysicalPlan.TableScan scan, ScanSplits splits, IndexOrders.Match match, double rareRows) {}
 
   private final PhysicalPlan.Sort sort;
   private final List<SqlType> types;
@@ -124,6 +135,16 @@ public final class OrderedScanOperator implements Operator {
     this.isComplete = keyCount == sort.keys().size() && demand != Demand.ANY && padded < 0;
     this.mayGroup = !isComplete && demand != Demand.ANY && padded < 0;
     this.rows = new RowStore(types);
+    if (factory.context().measures() != null) {
+      noteOrder(inOrder(sort, match));
+    }
+  }
+
+  private void noteOrder(@Nullable InOrder given) {
+    PlanMeasures measures = factory.context().measures();
+    if (measures != null) {
+      measures.of(Objects.requireNonNull(Pipelines.scan(sort.input()))).goesIn(given);
+    }
   }
 
   /** Whether an index may give the values of a type in order. */
@@ -155,12 +176,20 @@ public final class OrderedScanOperator implements Operator {
     return of(sort, rowsNeeded, Demand.NO_MORE, factory, whole);
   }
 
-  private static @Nullable Operator of(
-      PhysicalPlan.Sort sort,
-      long rowsNeeded,
-      Demand demand,
-      Operators factory,
-      Supplier<Operator> whole) {
+  /** The order in which a run would now look the first rows of a sort up; null for none. */
+  public static @Nullable InOrder expected(
+      PhysicalPlan.Sort sort, long rowsNeeded, Operators factory) {
+    Choice choice = choose(sort, rowsNeeded, factory);
+    return choice == null ? null : inOrder(sort, choice.match());
+  }
+
+  private static InOrder inOrder(PhysicalPlan.Sort sort, IndexOrders.Match match) {
+    return new InOrder(match.index(), match.keyCount() == sort.keys().size());
+  }
+
+  /** Null unless an index has the order, and looking rows up in it is likely to pay. */
+  private static @Nullable Choice choose(
+      PhysicalPlan.Sort sort, long rowsNeeded, Operators factory) {
     PhysicalPlan.TableScan scan = Pipelines.scan(sort.input());
     if (scan == null
         || rowsNeeded == 0
@@ -185,9 +214,6 @@ public final class OrderedScanOperator implements Operator {
         > rowCount * OrderedChunks.shareInTime(request, index, splits.all())) {
       return null;
     }
-    ScanIndexes others = scan.indexes();
-    boolean isOther =
-        match.valueCount() == 0 && (others.ofBounds() != 0 || !others.asked().excluded().isEmpty());
     double rareRows = RareValues.rowsBeside(index, scan, request, rowCount, factory.context());
     // Storage counts the rows, as one value may be frequent. A top-N by time ends at the first
     // chunk that has many.
@@ -196,10 +222,32 @@ public final class OrderedScanOperator implements Operator {
             || factory.findsAtMost(scan, RARE_ROWS_MAX))) {
       return null;
     }
+    return new Choice(scan, splits, match, rareRows);
+  }
+
+  private static @Nullable Operator of(
+      PhysicalPlan.Sort sort,
+      long rowsNeeded,
+      Demand demand,
+      Operators factory,
+      Supplier<Operator> whole) {
+    Choice choice = choose(sort, rowsNeeded, factory);
+    if (choice == null) {
+      return null;
+    }
+    PhysicalPlan.TableScan scan = choice.scan();
+    ScanSplits splits = choice.splits();
+    IndexOrders.Match match = choice.match();
+    IndexOrder index = match.index();
+    long rowCount = splits.roughRows();
+    ScanIndexes others = scan.indexes();
+    boolean isOther =
+        match.valueCount() == 0 && (others.ofBounds() != 0 || !others.asked().excluded().isEmpty());
     long rowsMin =
         (long)
             Math.min(
-                rareRows * LookupBudget.LOOKUP_COST, (double) rowCount / (isOther ? SHARE : 1));
+                choice.rareRows() * LookupBudget.LOOKUP_COST,
+                (double) rowCount / (isOther ? SHARE : 1));
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
     var budget = new LookupBudget(rowsNeeded, rowCount, rowsMin, lookupsMax);
@@ -214,7 +262,8 @@ public final class OrderedScanOperator implements Operator {
         oid == 0
             ? splits.reads()
             : new ScanSplits.Reads(
-                factory.context().session(TransactionCounters.class).lookupsBy(oid), true);
+                factory.context().session(TransactionCounters.class).lookupsBy(oid), oid);
+    ScanRequest request = Objects.requireNonNull(splits.request());
     OrderedChunks input =
         OrderedChunks.of(sort, factory, reads, request, index, splits.all(), budget);
     return input == null
@@ -268,6 +317,7 @@ public final class OrderedScanOperator implements Operator {
 
   /** Has the rows that are not given yet found without the index. */
   private void giveUp() {
+    noteOrder(null);
     input.close();
     rows = new RowStore(types);
     ready = null;

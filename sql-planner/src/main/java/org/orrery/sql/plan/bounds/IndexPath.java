@@ -50,6 +50,11 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     return best == null ? ofPartial(scan, catalog) : best;
   }
 
+  /** The path by an index that a run has chosen; it may have no bounds. */
+  public static IndexPath along(TableScan scan, IndexEntry index) {
+    return new IndexPath(index, boundsOf(scan, index), List.of());
+  }
+
   /**
    * The path by a partial index whose condition is about columns that the scan tests. Storage keeps
    * other rows in such an index too, so the scan need not imply the condition.

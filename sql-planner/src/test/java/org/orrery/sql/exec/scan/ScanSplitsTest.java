@@ -29,7 +29,7 @@ class ScanSplitsTest {
       var _ = lab.tables.addChunk(table, List.of(new FakeTables.Block(new Vector[0], 1, null, 0)));
     }
     var request = new ScanRequest(table, new int[0], FakeTables.SNAPSHOT, List.of(), null);
-    var reads = new ScanSplits.Reads(new ReadCounters(), false);
+    var reads = new ScanSplits.Reads(new ReadCounters(), 0);
     var splits = new ScanSplits(request, lab.tables.splits(request), null, reads);
     var sharedAfter = new ArrayList<Integer>();
 
@@ -44,8 +44,7 @@ class ScanSplitsTest {
 
   @Test
   void sharingIsWeighedAgainWheneverTwiceAsMuchWasRead() {
-    var splits =
-        new ScanSplits(null, List.of(), null, new ScanSplits.Reads(new ReadCounters(), false));
+    var splits = new ScanSplits(null, List.of(), null, new ScanSplits.Reads(new ReadCounters(), 0));
     var looks = new ArrayList<Long>();
     splits.onVeryMuch(10, null, () -> looks.add(splits.blocksRead()) && looks.size() == 3);
 
@@ -60,8 +59,7 @@ class ScanSplitsTest {
   @CsvSource({"1000000, 16", "100000, 23", "1000,"})
   void otherThreadsHelpOnceManyRowsHaveTakenLong(long blockNanos, @Nullable Integer blocksBefore) {
     var session = new FakeSession();
-    var splits =
-        new ScanSplits(null, List.of(), null, new ScanSplits.Reads(new ReadCounters(), false));
+    var splits = new ScanSplits(null, List.of(), null, new ScanSplits.Reads(new ReadCounters(), 0));
     var blocks = new AtomicInteger();
     var askedAfter = new ArrayList<Integer>();
     splits.onMuch(() -> askedAfter.add(blocks.get()));
