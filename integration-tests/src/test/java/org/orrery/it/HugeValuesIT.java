@@ -1,6 +1,7 @@
 package org.orrery.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.tier.Lengthy;
 import org.orrery.bench.process.OrreryServer;
 import org.orrery.it.harness.RowSet;
@@ -67,6 +69,34 @@ class HugeValuesIT {
       }
     }
     assertThat(server.isAlive()).as(server.lastLog()).isTrue();
+  }
+
+  @Lengthy
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DECLARE c# CURSOR FOR SELECT g, g::text FROM generate_series(1, 3000) g; FETCH c#",
+        "SAVEPOINT s; SELECT set_config('a.b', repeat('#', 20000), true) IS NULL",
+        "SELECT set_config('a.b#', repeat('#', 20000), false) IS NULL"
+      })
+  void aSessionThatNeverLetsGoIsRefusedMore(String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(server.url());
+        Statement statement = connection.createStatement()) {
+      statement.execute("BEGIN");
+
+      assertThatThrownBy(
+              () -> {
+                for (int i = 0; i < 100_000; i++) {
+                  statement.execute(sql.replace("#", String.valueOf(i)));
+                }
+              })
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("53200"));
+      statement.execute("ROLLBACK");
+      assertThat(
+              RowSet.of(connection, "SELECT count(g::text) FROM generate_series(1, 3000) g").rows())
+          .containsExactly(List.of("3000"));
+    }
   }
 
   @Test

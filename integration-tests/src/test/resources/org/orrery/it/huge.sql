@@ -53,3 +53,6 @@ SELECT count(x) FROM (SELECT first(repeat('a', :n / 20), g) x FROM generate_seri
 SELECT count(x) FROM (SELECT percentile_cont(array_fill(0.5::float8, ARRAY[:n / 200])) WITHIN GROUP (ORDER BY g) x FROM generate_series(1, 2000) g GROUP BY g) y;
 SELECT count(*) FROM (SELECT FROM generate_series(1, :n / 8000) g GROUP BY CUBE (g, g + 1, g + 2, g + 3, g + 4, g + 5, g + 6, g + 7, g + 8, g + 9, g + 10, g + 11)) y;
 SELECT count(*) FROM (SELECT FROM generate_series(1, :n / 100000) i, concat(i) g GROUP BY CUBE (g, g || 1, g || 2, g || 3, g || 4, g || 5, g || 6, g || 7, g || 8, g || 9, g || 10, g || 11)) y;
+
+DO $$ BEGIN EXECUTE (SELECT 'SELECT count(*) FROM generate_series(1, 3000) g WHERE ' || string_agg('g * 0.5 + ' || i || ' = 0', ' OR ') FROM generate_series(1, :n / 1000) i); END $$;
+DO $$ BEGIN EXECUTE (SELECT 'SELECT ' || string_agg('count(DISTINCT g + ' || i || ')', ', ') || ' FROM generate_series(1, 20) g GROUP BY CUBE (g, -g, g + 1, g + 2, g + 3, g + 4, g + 5, g + 6, g + 7, g + 8, g + 9, g + 10)' FROM generate_series(1, :n / 50000) i); END $$;

@@ -15,12 +15,16 @@ import org.apache.calcite.sql.SqlCollation;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 
 /** Makes {@link PgRelType}s, also where Calcite asks for types by its own names. */
 public final class PgTypeFactory extends SqlTypeFactoryImpl {
+
+  /** A plan can have as many row types as columns, so such wide ones can fill the heap. */
+  private static final int WIDE_COLUMNS_MIN = 256;
 
   /**
    * What Calcite would share among all factories of the process. Here each has its own: a type that
@@ -60,6 +64,9 @@ public final class PgTypeFactory extends SqlTypeFactoryImpl {
     }
 
     RelDataType type() {
+      if (names.size() >= WIDE_COLUMNS_MIN) {
+        HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
+      }
       var fields = new ArrayList<RelDataTypeField>();
       for (int i = 0; i < names.size(); i++) {
         fields.add(new RelDataTypeFieldImpl(names.get(i), i, types.get(i)));

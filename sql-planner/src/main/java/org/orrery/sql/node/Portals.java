@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.pgwire.spi.ResultColumn;
 import org.orrery.sql.exec.RowMoves;
 import org.orrery.sql.exec.write.TypeVersions;
@@ -65,7 +66,7 @@ final class Portals {
     if (portal.name().isEmpty()) {
       close("");
     } else {
-      checkFree(portal.name());
+      requireRoom(portal.name());
     }
     byName.put(
         portal.name(),
@@ -108,15 +109,16 @@ final class Portals {
 
   /** Adds a cursor. */
   void declare(Portal cursor) {
-    checkFree(cursor.name());
+    requireRoom(cursor.name());
     byName.put(
         cursor.name(), new Bound(cursor, null, List.of(), next++, access.identity().currentOid()));
   }
 
-  private void checkFree(String name) {
+  private void requireRoom(String name) {
     if (byName.containsKey(name)) {
       throw OrreryException.of(SqlState.DUPLICATE_CURSOR, "cursor \"%s\" already exists", name);
     }
+    HeapGuard.keepsMore(byName.size());
   }
 
   private Bound bound(String name) {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.pgwire.spi.ResultColumn;
@@ -271,6 +272,9 @@ final class Statements {
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "a session can hold %d prepared statements",
           STATEMENTS_MAX);
+    }
+    if (!name.isEmpty()) {
+      HeapGuard.keepsMore(byName.size());
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.form.Typmods;
 import org.orrery.sql.function.kernel.Errors;
 
@@ -35,6 +36,7 @@ public final class SessionChannels implements AutoCloseable {
   private final Set<Notification> distinct = new HashSet<>();
 
   private long sentBytes;
+  private int listenCount;
   private boolean hasListened;
 
   /** Whether a notification may be waiting; saves the look-up in sessions that do not listen. */
@@ -53,6 +55,7 @@ public final class SessionChannels implements AutoCloseable {
 
   /** LISTEN. */
   public void listen(String channel) {
+    HeapGuard.keepsMore(listenCount++);
     changes.add(new Change(channel, true));
   }
 

@@ -36,6 +36,8 @@ public final class HeapGuard {
 
   private static final int OBJECTS_A_LOOK = 8192;
 
+  private static final int FEW_KEPT = 16;
+
   private static final int ROOM_AFTER_COLLECTION = 3;
 
   /** Held while a large request is looked at and taken, so that two do not count on one room. */
@@ -134,6 +136,16 @@ public final class HeapGuard {
     if (count % OBJECTS_A_LOOK == 0) {
       // The list's array grows by half, and is copied meanwhile.
       requireAgain(OBJECTS_A_LOOK * OBJECT_BYTES + (long) Long.BYTES * count);
+    }
+  }
+
+  /**
+   * Is told how many things of a sort a session keeps, such as cursors, before it makes one more.
+   * Asks only for sessions that have many: an application may never let them go.
+   */
+  public static void keepsMore(int count) {
+    if (count >= FEW_KEPT) {
+      requireAgain(REQUEST_BYTES_MIN);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * The values of one session: the node's, its database's and role's, its start-up packet's, and what
@@ -195,6 +196,7 @@ public final class SessionSettings implements SettingView {
   public void set(String name, String text, boolean isLocal) {
     Setting setting = server.registry().resolve(name);
     checkContext(setting, name, false, true);
+    HeapGuard.keepsMore(madeUp.size());
     if (setting.is(Setting.Flag.FIXED) && !text.equals(currentText(setting))) {
       throw ValueReader.invalid(name, text)
           .withDetail("It cannot be changed in a running session.")

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.eval;
 
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -38,12 +39,19 @@ final class Scratch {
     return (LongVector) cleared(extent);
   }
 
-  /** Room to make when {@code extent} rows are needed. */
+  /**
+   * Room to make when {@code extent} rows are needed. Asks the heap before a whole batch, which
+   * each of an expression's thousands of nodes may want.
+   */
   static int capacity(int extent) {
     if (extent <= ROWS_MIN) {
       return extent <= 1 ? 1 : ROWS_MIN;
     }
-    return extent <= ROWS_SMALL_MAX ? ROWS_SMALL_MAX : Math.max(extent, Batch.ROWS_MAX);
+    if (extent <= ROWS_SMALL_MAX) {
+      return ROWS_SMALL_MAX;
+    }
+    HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
+    return Math.max(extent, Batch.ROWS_MAX);
   }
 
   /** {@code positions} if it has room for {@code count}, else a larger array. */

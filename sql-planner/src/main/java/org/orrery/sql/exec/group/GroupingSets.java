@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.sql.exec.ExecutionContext;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowScatter;
 import org.orrery.sql.exec.rows.SpillPartitions;
@@ -57,7 +59,7 @@ public final class GroupingSets {
    *
    * @param mayWait whether the order in which a group gets its rows may change
    */
-  public GroupingSets(List<Grouping> all, boolean mayWait) {
+  GroupingSets(List<Grouping> all, boolean mayWait) {
     this.all = all;
     this.stepRows =
         all.size() > FEW_SETS || all.getFirst().mayHaveLargeGroups() ? FIRST_STEP_ROWS : 0;
@@ -70,6 +72,17 @@ public final class GroupingSets {
         all.stream().sorted(Comparator.comparingInt(each -> -each.keyCount())).toList()) {
       (direct.stream().anyMatch(set::isWithin) ? waiting : direct).add(set);
     }
+  }
+
+  /** The empty sets of a plan. See {@link Grouping} and the constructor. */
+  public static GroupingSets of(
+      PhysicalPlan.HashAggregate plan, boolean isExact, boolean mayWait, ExecutionContext context) {
+    var all = new ArrayList<Grouping>();
+    for (int set = 0; set < plan.groupingSets().size(); set++) {
+      requireRoomFor(set);
+      all.add(new Grouping(plan, plan.groupingSets().get(set), set, isExact, context));
+    }
+    return new GroupingSets(all, mayWait);
   }
 
   /** The first set; it has all rows if it is the only one. */
@@ -132,13 +145,17 @@ public final class GroupingSets {
     }
   }
 
-  /** Thousands of sets can fill the heap between two counts, with their work space alone. */
   private static void inTurn(List<Grouping> sets, Consumer<Grouping> work) {
     for (int i = 0; i < sets.size(); i++) {
-      if (i % FEW_SETS == FEW_SETS - 1) {
-        HeapGuard.requireAgain(STEP_BYTES);
-      }
+      requireRoomFor(i);
       work.accept(sets.get(i));
+    }
+  }
+
+  /** Many sets can fill the heap between two counts, with their work space alone. */
+  private static void requireRoomFor(int set) {
+    if (set > 0) {
+      HeapGuard.requireAgain(STEP_BYTES);
     }
   }
 

@@ -25,7 +25,6 @@ import org.orrery.sql.exec.group.FinishedGroups;
 import org.orrery.sql.exec.group.GroupPartitions;
 import org.orrery.sql.exec.group.GroupResults;
 import org.orrery.sql.exec.group.GroupedCall;
-import org.orrery.sql.exec.group.Grouping;
 import org.orrery.sql.exec.group.GroupingSets;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -398,12 +397,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
   }
 
   private GroupingSets newGroupings() {
-    var fresh = new ArrayList<Grouping>();
-    for (int set = 0; set < plan.groupingSets().size(); set++) {
-      fresh.add(
-          new Grouping(plan, plan.groupingSets().get(set), set, !isBySteps, factory.context()));
-    }
-    var sets = new GroupingSets(fresh, hasLargeSets);
+    var sets = GroupingSets.of(plan, !isBySteps, hasLargeSets, factory.context());
     created.add(sets);
     if (owner != null && mayPartition()) {
       sets.mayPartition(owner::partitions, inputRows, isMergeable());

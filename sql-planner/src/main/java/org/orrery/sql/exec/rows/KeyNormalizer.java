@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
@@ -250,9 +251,15 @@ final class KeyNormalizer {
 
   /** Has {@link #normalize} give an array with room for so many positions. */
   void ensureRows(int extent) {
-    if (normalized.length < extent) {
-      normalized =
-          new long[extent <= ROWS_SMALL_MAX ? ROWS_SMALL_MAX : Math.max(extent, Batch.ROWS_MAX)];
+    if (normalized.length >= extent) {
+      return;
+    }
+    if (extent <= ROWS_SMALL_MAX) {
+      normalized = new long[ROWS_SMALL_MAX];
+    } else {
+      // A key may have over a thousand columns, and the first batch fills all their tables.
+      HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
+      normalized = new long[Math.max(extent, Batch.ROWS_MAX)];
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.list.Each;
 import org.orrery.base.setting.SessionSettings;
 import org.orrery.sql.cagg.ChangedRanges;
@@ -492,6 +493,7 @@ public final class SessionTransaction {
    * @param portalMark portals from this number on are newer
    */
   public void savepoint(String name, int portalMark) {
+    HeapGuard.keepsMore(savepoints.size());
     // It starts no storage transaction: once it is released, SET TRANSACTION may still follow.
     int stored = transaction == null ? 0 : transaction.savepoint();
     SavedCatalog saved = catalog.saved(savedCatalog());
