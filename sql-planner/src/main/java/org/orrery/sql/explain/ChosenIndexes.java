@@ -3,7 +3,6 @@ package org.orrery.sql.explain;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
@@ -31,7 +30,7 @@ final class ChosenIndexes {
   private final Catalog catalog;
   private final OperatorFactory factory;
   private final @Nullable PlanMeasures measures;
-  private final Map<TableScan, InOrder> expected = new IdentityHashMap<>();
+  private final IdentityHashMap<TableScan, InOrder> expected = new IdentityHashMap<>();
 
   /**
    * How a scan reads.
@@ -54,18 +53,21 @@ final class ChosenIndexes {
     while (below instanceof PhysicalPlan.Project || below instanceof PhysicalPlan.LockRows) {
       below = Plans.inputs(below).getFirst();
     }
-    if (measures == null
-        && below instanceof PhysicalPlan.Sort sort
-        && Pipelines.scan(sort.input()) instanceof TableScan scan
+    if (measures != null || !(below instanceof PhysicalPlan.Sort sort)) {
+      return;
+    }
+    TableScan scan = Pipelines.scan(sort.input());
+    if (scan != null
         && scan.table().partitioning() == null
         && isKnown(limit.offset())
         && isKnown(limit.fetch())
         && Plans.isClosed(scan)
-        && !Plans.hasExpression(scan, Expr.Subquery.class::isInstance)
-        && OrderedScanOperator.expected(
-                sort, LimitOperator.rowsNeeded(limit, factory.expressions()), factory)
-            instanceof InOrder order) {
-      expected.put(scan, order);
+        && !Plans.hasExpression(scan, Expr.Subquery.class::isInstance)) {
+      long rows = LimitOperator.rowsNeeded(limit, factory.expressions());
+      InOrder order = OrderedScanOperator.expected(sort, rows, factory);
+      if (order != null) {
+        expected.put(scan, order);
+      }
     }
   }
 
@@ -76,23 +78,24 @@ final class ChosenIndexes {
 
   /** Whether the index of the scan below a sort leaves nothing to sort. */
   boolean spare(PhysicalPlan.Sort sort) {
-    return Pipelines.scan(sort.input()) instanceof TableScan scan
-        && order(scan) instanceof InOrder order
+    TableScan scan = Pipelines.scan(sort.input());
+    InOrder order = scan == null ? null : order(scan);
+    return scan != null
+        && order != null
         && order.hasAllKeys()
         && indexOf(scan, order.index()) != null;
   }
 
   /** Null for a scan that goes by no index. */
   @Nullable Use of(TableScan scan) {
-    if (order(scan) instanceof InOrder(IndexOrder order, boolean _)
-        && indexOf(scan, order) instanceof IndexEntry index) {
-      return new Use(IndexPath.along(scan, index), isBackward(order, index), false);
+    InOrder order = order(scan);
+    IndexEntry ordering = order == null ? null : indexOf(scan, order.index());
+    if (order != null && ordering != null) {
+      return new Use(IndexPath.along(scan, ordering), isBackward(order.index(), ordering), false);
     }
     IndexPath planned = IndexPath.of(scan, catalog);
     PlanMeasures.Measure measure = measures == null ? null : measures.find(scan);
-    if (measure != null
-        && measure.order() == null
-        && measure.index() != scan.indexes().with(List.of())) {
+    if (measure != null && order == null && measure.index() != scan.indexes().with(List.of())) {
       for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
         if (index.oid() == measure.index()) {
           return new Use(IndexPath.along(scan, index), false, true);
