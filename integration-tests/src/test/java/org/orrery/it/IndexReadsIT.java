@@ -83,6 +83,33 @@ class IndexReadsIT extends HypertableSession {
     assertThat(rowsRead("notes", query)).isBetween(1L, 30L);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM (SELECT id, sum(id) OVER (ORDER BY id) FROM notes) s WHERE sum > 900 LIMIT"
+            + " 1",
+        "SELECT max(id) FROM (SELECT *, lag(body) OVER (ORDER BY id) FROM notes) s WHERE body <"
+            + " lag",
+        "SELECT EXISTS (SELECT FROM (SELECT body, lead(body) OVER (ORDER BY id) FROM notes) s"
+            + " WHERE body < lead)",
+        "SELECT * FROM (SELECT id, row_number() OVER (ORDER BY id DESC) n FROM notes) s"
+            + " WHERE n % 10 = 0 ORDER BY id DESC LIMIT 5",
+        "SELECT id, count(rise) OVER (ORDER BY id) FROM (SELECT id, nullif(body > lag(body)"
+            + " OVER (ORDER BY id), false) AS rise FROM notes) s ORDER BY id LIMIT 5"
+      })
+  void aWindowIsComputedOnlyForTheRowsAtItsEnd(String query) throws SQLException {
+    assertThat(rowsRead("notes", query)).isBetween(1L, ROWS / 30L);
+  }
+
+  @Test
+  void aSearchOfAWindowThatFindsNothingReadsLittleTwice() throws SQLException {
+    String gap =
+        "SELECT * FROM (SELECT id - lag(id) OVER (ORDER BY id) AS step FROM notes) s"
+            + " WHERE step > 1 LIMIT 1";
+
+    assertThat(rowsRead("notes", gap)).isBetween((long) ROWS, ROWS + ROWS / 30L);
+  }
+
   @Test
   void aReaderThatCouldHaveStoppedEarlyGetsEachRowOnce() throws SQLException {
     String ids = "SELECT id, kind FROM notes WHERE %s = 'kind 7' AND body > 'c' LIMIT 100";

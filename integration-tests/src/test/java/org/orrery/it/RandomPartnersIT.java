@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,12 +12,10 @@ import org.orrery.it.harness.RowSet;
 
 /**
  * Joins whose inputs are grouped, because no aggregate counts their rows, give PostgreSQL's groups.
- * {@code -Dorrery.seed} begins other queries, {@code -Dorrery.it.queries} scales their number.
  */
 @Timeout(3600)
-class RandomPartnersIT extends SideBySide {
-  private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 400) / 10;
+class RandomPartnersIT extends DrawnStatements {
+  private static final int QUERIES = USUAL_COUNT / 10;
 
   /** Each key has its own ranges of values, so that some keys have no pair in order. */
   private static final String TABLE =
@@ -28,8 +25,6 @@ class RandomPartnersIT extends SideBySide {
         nullif(g * 53 %% 29, 7) * (k %% 2) + k * %2$d %% 23 AS y, round(g %% 2, g / 100 %% 3) AS n
       FROM generate_series(1, 2500) g, LATERAL (SELECT g %% 19 + %2$d %% 3 AS k) keys
       """;
-
-  private final SplittableRandom random = new SplittableRandom(SEED);
 
   @Test
   void groupsAreThoseOfPostgres() throws SQLException {
@@ -46,9 +41,7 @@ class RandomPartnersIT extends SideBySide {
     for (int i = 0; i < QUERIES; i++) {
       String query = query();
 
-      assertThat(RowSet.of(ours(), query).rows())
-          .as("-Dorrery.seed=%d: %s", SEED, query)
-          .isEqualTo(RowSet.of(theirs(), query).rows());
+      assertSameRows(query);
       groupedCount +=
           RowSet.of(ours(), "EXPLAIN (FORMAT JSON) " + query)
                   .rows()
@@ -109,9 +102,5 @@ class RandomPartnersIT extends SideBySide {
 
   private String column(String table) {
     return table + oneOf(".x", ".x", ".y", ".y", ".t");
-  }
-
-  private String oneOf(String... choices) {
-    return choices[random.nextInt(choices.length)];
   }
 }

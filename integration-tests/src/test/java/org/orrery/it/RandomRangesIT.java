@@ -1,22 +1,15 @@
 package org.orrery.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.orrery.it.harness.RowSet;
 
-/**
- * Subqueries about all earlier, later, lesser or greater rows give PostgreSQL's answers. {@code
- * -Dorrery.seed} begins other queries, {@code -Dorrery.it.queries} scales their number.
- */
+/** Subqueries about all earlier, later, lesser or greater rows give PostgreSQL's answers. */
 @Timeout(3600)
-class RandomRangesIT extends SideBySide {
-  private static final long SEED = Long.getLong("orrery.seed", 1);
-  private static final int QUERIES = Integer.getInteger("orrery.it.queries", 400) / 5;
+class RandomRangesIT extends DrawnStatements {
+  private static final int QUERIES = USUAL_COUNT / 5;
 
   /** Times tie, one key has only NULLs in x, and another is in one table alone. */
   private static final String TABLE =
@@ -29,8 +22,6 @@ class RandomRangesIT extends SideBySide {
         nullif(g * 53 %% 29, 7 + 200 * (k %% 3)) / 4.0::float8 AS f, round(g %% 41 / 8.0, 3) AS n
       FROM generate_series(1, %3$d) g, LATERAL (SELECT g %% 5 + %2$d %% 2 AS k) keys
       """;
-
-  private final SplittableRandom random = new SplittableRandom(SEED);
 
   @Test
   void answersAreThoseOfPostgres() throws SQLException {
@@ -48,11 +39,7 @@ class RandomRangesIT extends SideBySide {
     runOnBoth(List.of("BEGIN", "UPDATE cut SET x = x + 1 WHERE id % 7 = 0"));
 
     for (int i = 0; i < QUERIES; i++) {
-      String query = query();
-
-      assertThat(RowSet.of(ours(), query).rows())
-          .as("-Dorrery.seed=%d: %s", SEED, query)
-          .isEqualTo(RowSet.of(theirs(), query).rows());
+      assertSameRows(query());
     }
     runOnBoth(List.of("ROLLBACK"));
   }
@@ -134,9 +121,5 @@ class RandomRangesIT extends SideBySide {
 
   private String comparison() {
     return oneOf("<", "<=", ">", ">=");
-  }
-
-  private String oneOf(String... choices) {
-    return choices[random.nextInt(choices.length)];
   }
 }

@@ -62,6 +62,7 @@ class AllocationBudgetTest {
           90000 | SELECT max(length(repeat((SELECT $1::text), 50)) + id) FROM readings
           220000 | SELECT count(*) FROM readings WHERE id < 100 AND EXISTS (SELECT FROM generate_series(id, id + 1) g WHERE g = $1)
           460000 | SELECT max((SELECT sum(g + $1) FROM generate_series(id, id + 1) g)) FROM readings WHERE id < 100
+          26000 | SELECT c.value FROM readings a JOIN readings b ON b.id = a.id + 1 LEFT JOIN readings c ON c.id = b.id + 1 WHERE a.id = $1
           17000 | INSERT INTO readings VALUES (-$1::int, now(), 1.5)
           22000 | UPDATE readings SET value = value + 1 WHERE id = $1
           23000 | INSERT INTO readings VALUES ($1, now(), 1) ON CONFLICT (id) DO UPDATE SET value = 2

@@ -29,6 +29,7 @@ import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.RowWidths;
+import org.orrery.storage.api.TableAccess;
 
 /**
  * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
@@ -58,6 +59,7 @@ public final class RowsByKey implements Subplans.Keyed {
   /** For each key, how many rows are kept, where a LIMIT bounds them. */
   private int[] rowCounts = new int[0];
 
+  private boolean isWeighed;
   private boolean isRead;
   private boolean isHopeless;
 
@@ -68,7 +70,7 @@ public final class RowsByKey implements Subplans.Keyed {
   private boolean isListing;
 
   /** Whether a run scans a table, because no index finds its rows. */
-  private final boolean isSearched;
+  private boolean isSearched;
 
   private boolean hasSearchedLists;
 
@@ -77,10 +79,10 @@ public final class RowsByKey implements Subplans.Keyed {
 
   private boolean hasNothing;
   private boolean haveKeysRepeated;
-  private final double rowsARun;
+  private double rowsARun;
 
   /** What reading the rows for all keys costs, in rows of a plain scan. */
-  private final double cost;
+  private double cost;
 
   /** See {@link RowWidths#surcharge}; negative until it is needed. */
   private double surcharge = -1;
@@ -103,25 +105,28 @@ public final class RowsByKey implements Subplans.Keyed {
   public RowsByKey(PhysicalPlan.KeyedRows plan, Operators factory) {
     this.plan = plan;
     this.factory = factory;
-    this.rowsARun =
-        Plans.rowsARun(
-            plan.each(),
-            plan.rowsRead(),
-            factory.context().hasTables() ? factory.context().access() : null);
-    boolean isCollected = collects(plan.all());
-    this.cost =
-        plan.rowsRead()
-                * (isCollected ? COLLECT_COST : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST)
-            + (factory.context().hasTables()
-                ? SearchCosts.ofAll(plan.each(), factory.context().access())
-                : 0);
     this.memory = factory.context().shareOfExecution("A subquery");
-    this.isSearched = !SearchCosts.needsNoSearch(plan.each());
-    this.isListing = plan.isListable() || (isSearched && isCollected);
     this.rows = new RowStore(plan.types());
     this.keys = new KeyTable(keyTypes());
+  }
+
+  /** Finds out what each way costs. That takes as long as a look-up, so one run does without. */
+  private void weigh() {
+    if (isWeighed) {
+      return;
+    }
+    isWeighed = true;
+    TableAccess tables = factory.context().hasTables() ? factory.context().access() : null;
+    boolean isCollected = collects(plan.all());
+    rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead(), tables);
+    cost =
+        plan.rowsRead()
+                * (isCollected ? COLLECT_COST : plan.rowsMax() == Long.MAX_VALUE ? 1 : SORT_COST)
+            + (tables == null ? 0 : SearchCosts.ofAll(plan.each(), tables));
+    isSearched = !SearchCosts.needsNoSearch(plan.each());
+    isListing = plan.isListable() || (isSearched && isCollected);
     // A serializable transaction would count all rows as read.
-    this.isHopeless =
+    isHopeless =
         factory.context().snapshot().watch() != null || !factory.keepsScanValues(plan.each());
   }
 
@@ -147,7 +152,11 @@ public final class RowsByKey implements Subplans.Keyed {
   /** Whether the rows for all keys are there, now that {@code count} more rows ask for theirs. */
   private boolean isReady(double count) {
     runs += count;
-    if (!isRead && !isHopeless && (runs > 1 || hasSearchedLists) && (isUrged || isDue())) {
+    if (runs <= 1 && !hasSearchedLists) {
+      return isRead;
+    }
+    weigh();
+    if (!isRead && !isHopeless && (isUrged || isDue())) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -162,6 +171,7 @@ public final class RowsByKey implements Subplans.Keyed {
    * themselves. False when it cannot.
    */
   public boolean takeOver() {
+    weigh();
     isUrged = true;
     return !isHopeless;
   }
@@ -200,6 +210,12 @@ public final class RowsByKey implements Subplans.Keyed {
       int @Nullable [] selection,
       int count,
       @Nullable SubqueryLists lists) {
+    if (count == 1 && runs == 0) {
+      runs = 1;
+      countedRuns = 1;
+      return null;
+    }
+    weigh();
     Vector[] key = null;
     int asked = count;
     if (!isRead

@@ -81,6 +81,21 @@ final class EarlyRows implements Operator {
         : of(sort, (int) rowsNeeded + SPARE_ROWS, false, factory);
   }
 
+  /** Whether so many first rows of a sort are likely to be found without reading all rows. */
+  static boolean comeSoon(PhysicalPlan.Sort sort, int rowCount, OperatorFactory factory) {
+    if (TimeRounds.suits(sort, factory)
+        || OrderedScanOperator.expected(sort, rowCount, factory) != null) {
+      return true;
+    }
+    if (rowCount > Batch.ROWS_MAX - SPARE_ROWS) {
+      return false;
+    }
+    TopOfParts parts = factory.parts(sort, rowCount + SPARE_ROWS);
+    try (TopByKeys byKeys = TopByKeys.ifLikely(sort, rowCount, factory)) {
+      return byKeys != null || (parts != null && parts.areOrdered()) || isByChunks(sort, factory);
+    }
+  }
+
   private static Operator of(
       PhysicalPlan.Sort sort, int rowCount, boolean isCursor, OperatorFactory factory) {
     TopOfParts parts = factory.parts(sort, rowCount);

@@ -68,6 +68,9 @@ final class EdgeRows implements Operator {
       if (order == null) {
         order = factory.firstInOrder(sort, 1, () -> factory.topOfAll(sort, 1));
       }
+      if (order == null && isAnyTieEnough && sorts.size() == 1) {
+        order = factory.searched(sort.input(), sort.keys(), 1, () -> factory.topOfAll(sort, 1));
+      }
       if (order == null && hasShortCut(sort, factory, isSummarised)) {
         order = factory.topOfAll(sort, 1);
       }

@@ -8,6 +8,7 @@ import org.orrery.data.Batch;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.group.DistinctOnOperator;
+import org.orrery.sql.exec.join.KeyJoin;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -92,7 +93,7 @@ final class ModifyOperator implements Operator {
 
   /** Reads the input; a scan by several threads, unless RETURNING shows the order of its rows. */
   private void keep(KeptRows rows) {
-    if (plan.traits().readsByKey()) {
+    if (KeyJoin.isLookUp(plan.input())) {
       drain(once(factory.create(plan.input())), batch -> rows.append(untouched.of(batch)));
       return;
     }

@@ -21,6 +21,7 @@ import org.orrery.sql.exec.gapfill.GapFillOperator;
 import org.orrery.sql.exec.group.DistinctOnOperator;
 import org.orrery.sql.exec.group.SetOperationOperator;
 import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.join.KeyJoin;
 import org.orrery.sql.exec.join.RowsByKey;
 import org.orrery.sql.exec.list.ShortLists;
 import org.orrery.sql.exec.plan.Expr;
@@ -29,6 +30,7 @@ import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.portion.PortionSource;
 import org.orrery.sql.exec.portion.Portioning;
 import org.orrery.sql.exec.portion.SharedPortions;
@@ -48,7 +50,6 @@ import org.orrery.sql.exec.spool.WorkTableOperator;
 import org.orrery.sql.exec.spread.UnfinishedJoins;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.FunctionScanOperator;
-import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.ProjectSetOperator;
@@ -105,6 +106,7 @@ public final class OperatorFactory implements Portioning.Factory {
   /** By the node itself, so that each run of a subquery has the same nodes in its place. */
   private @Nullable IdentityHashMap<PhysicalPlan.Sort, FirstRowsJoined> firstJoined;
 
+  private @Nullable WindowSearches searches;
   private @Nullable KeptBuilds builds;
   private @Nullable SteadyResults steady;
 
@@ -112,6 +114,10 @@ public final class OperatorFactory implements Portioning.Factory {
   private @Nullable PhysicalPlan whole;
 
   private boolean isOfCursor;
+
+  /** Whether a recursion has begun, whose rounds keep the hash tables of their joins. */
+  private boolean hasRecursion;
+
   private @Nullable Boolean keepsSettings;
 
   private @Nullable Function<@Nullable ScanBound, ScanSplits> pieces;
@@ -211,6 +217,11 @@ public final class OperatorFactory implements Portioning.Factory {
     if (RowTurns.matter(plan, context)) {
       return RowTurns.inBatches(plan, this);
     }
+    if (isLookUp(plan)) {
+      Operator row =
+          plan instanceof PhysicalPlan.HashJoin join ? new KeyJoin(join, this) : operator(plan);
+      return MeasuredOperator.of(plan, row, context, null);
+    }
     Operator divided = portioning.isOfPortion() ? portioning.givenRows(plan) : inPortions(plan);
     if (divided != null) {
       return divided;
@@ -234,6 +245,18 @@ public final class OperatorFactory implements Portioning.Factory {
     return plan instanceof PhysicalPlan.HashJoin
         ? operator
         : MeasuredOperator.of(plan, operator, context, null);
+  }
+
+  /**
+   * Whether a plan only looks one row up by unique keys, and runs once. Threads, other nodes and
+   * hash tables then have nothing to offer.
+   */
+  boolean isLookUp(PhysicalPlan plan) {
+    return KeyJoin.isLookUp(plan)
+        && context.isParallelSafe()
+        && context.hasTables()
+        && !hasRecursion
+        && !portioning.isOfPortion();
   }
 
   @Override
@@ -277,7 +300,7 @@ public final class OperatorFactory implements Portioning.Factory {
       case PhysicalPlan.HashAggregate aggregate ->
           new AggregateOperator(aggregate, this, List.of());
       case PhysicalPlan.Sort sort -> ChunkRounds.orAtOnce(sort, this);
-      case PhysicalPlan.Limit limit -> limit(limit);
+      case PhysicalPlan.Limit limit -> new Limits(this, context, expressions).start(limit);
       case PhysicalPlan.DistinctOn distinct -> distinctOn(distinct);
       case PhysicalPlan.LockRows lock -> lockRows(lock, Long.MAX_VALUE);
       case PhysicalPlan.Window window -> FirstRanks.of(window, this);
@@ -287,7 +310,10 @@ public final class OperatorFactory implements Portioning.Factory {
       case PhysicalPlan.SetOperation operation -> new SetOperationOperator(operation, this);
       case PhysicalPlan.Spool spool -> spool(spool, () -> Long.MAX_VALUE);
       case PhysicalPlan.KeyedRows rows -> keyed(rows).start();
-      case PhysicalPlan.RecursiveUnion union -> new RecursiveUnionOperator(union, this);
+      case PhysicalPlan.RecursiveUnion union -> {
+        hasRecursion = true;
+        yield new RecursiveUnionOperator(union, this);
+      }
       case PhysicalPlan.WorkTable table -> new WorkTableOperator(table, context);
       case PhysicalPlan.WithRows with -> new WithRowsOperator(with, this);
       case PhysicalPlan.WithWrites with -> new WithWritesOperator(with, this);
@@ -299,6 +325,10 @@ public final class OperatorFactory implements Portioning.Factory {
   @Override
   public Operator anyRow(PhysicalPlan plan) {
     context.mayStopAfter(1);
+    Operator found = searched(plan, List.of(), 1, () -> create(plan));
+    if (found != null) {
+      return found;
+    }
     Operator first = pieces == null && !isInKeptRange(plan) ? AnyRow.of(plan, this) : null;
     return first == null ? AnyRows.of(plan, this) : first;
   }
@@ -326,6 +356,7 @@ public final class OperatorFactory implements Portioning.Factory {
   @Override
   public synchronized boolean findsMany(PhysicalPlan.TableScan scan) {
     if (pieces != null
+        || scan.isByKey()
         || context.snapshot().watch() != null
         || context.access().rowsEstimate(scan.table().storageId()) <= KeyFilter.LISTED_MAX) {
       return false;
@@ -412,76 +443,23 @@ public final class OperatorFactory implements Portioning.Factory {
       if (context.measures() != null) {
         context.measures().join(sort, distinct);
       }
+      if (KeyJoin.givesOneRow(sort.input())) {
+        var sorted = new SortOperator(create(sort.input()), sort, context);
+        return new DistinctOnOperator(sorted, distinct, context);
+      }
       return new FirstOfKeyOperator(distinct, sort, this);
     }
     return new DistinctOnOperator(create(distinct.input()), distinct, context);
   }
 
-  private Operator limit(PhysicalPlan.Limit planned) {
-    PhysicalPlan.Limit limit = LimitOperator.steady(planned, expressions);
-    if (limit.neighbours() != null) {
-      return new NeighboursOperator(limit, limit.neighbours(), this);
+  /** See {@link WindowSearches#start}. */
+  @Nullable Operator searched(
+      PhysicalPlan plan, List<SortKey> order, long rows, Supplier<Operator> otherwise) {
+    if (!WindowSearches.maySuit(plan)) {
+      return null;
     }
-    boolean isCounted = limit.fetch() != null && isCounted(limit.input());
-    boolean isOverSort =
-        isOverSort(limit.input()) && !(isCounted && NeededRows.isTestedInOrder(limit.input()));
-    if (limit.tieKeys().isEmpty() && isOverSort) {
-      Operator known = repeated(planned);
-      if (known != null) {
-        return known;
-      }
-      long rows = LimitOperator.rowsNeeded(limit, expressions);
-      if (rows <= SortOperator.TOP_ROWS_MAX) {
-        long skipped = context.isParallelSafe() ? LimitOperator.rowsSkipped(limit, expressions) : 0;
-        if (DeepPage.suits(skipped, rows) && !NeededRows.matter(limit.input())) {
-          return overSort(
-              limit.input(), sort -> new DeepPage(sort, (int) skipped, (int) rows, this));
-        }
-        Operator top = overSort(limit.input(), sort -> topOfRun(sort, (int) rows));
-        return new LimitOperator(top, limit, expressions);
-      }
-    }
-    if (limit.tieKeys().isEmpty() && limit.fetch() != null) {
-      Operator first = FirstDistinctRows.below(limit.input(), limit, this);
-      if (first != null) {
-        return new LimitOperator(first, limit, expressions);
-      }
-    }
-    if (!limit.tieKeys().isEmpty() && isOverSort) {
-      long rows = LimitOperator.rowsNeeded(limit, expressions);
-      return new LimitOperator(
-          overSort(limit.input(), sort -> inOrder(sort, rows)), limit, expressions);
-    }
-    long rows = LimitOperator.rowsNeeded(limit, expressions);
-    if (!(JoinInRounds.belowProjections(limit.input()) instanceof PhysicalPlan.HashAggregate)) {
-      context.mayStopAfter(rows);
-    }
-    if (limit.input() instanceof PhysicalPlan.LockRows lock && limit.tieKeys().isEmpty()) {
-      Operator locked = MeasuredOperator.of(lock, lockRows(lock, rows), context, null);
-      return new LimitOperator(locked, limit, expressions);
-    }
-    if (isCounted) {
-      return new LimitOperator(
-          limit, expressions, needed -> new NeededRows(this, needed).of(limit.input()));
-    }
-    if (limit.fetch() != null && RightRounds.suits(limit.input(), this)) {
-      return new LimitOperator(RightRounds.of(limit.input(), this), limit, expressions);
-    }
-    if (limit.fetch() != null && JoinInRounds.suits(limit.input(), this)) {
-      return new LimitOperator(
-          limit, expressions, needed -> JoinInRounds.of(limit.input(), needed.getAsLong(), this));
-    }
-    Operator input = isAnyRowEnough(limit) ? anyRow(limit.input()) : create(limit.input());
-    return new LimitOperator(input, limit, expressions);
-  }
-
-  /** Whether a limit wants one row of plain tables for each outer row. Chunks keep their order. */
-  private boolean isAnyRowEnough(PhysicalPlan.Limit limit) {
-    PhysicalPlan.TableScan scan = Pipelines.scan(limit.input());
-    return !context.isParallelSafe()
-        && (scan == null ? Plans.readsSeveral(limit.input()) : scan.table().partitioning() == null)
-        && limit.tieKeys().isEmpty()
-        && LimitOperator.rowsNeeded(limit, expressions) == 1;
+    searches = searches == null ? new WindowSearches(this) : searches;
+    return searches.start(plan, order, rows, otherwise);
   }
 
   /** Whether a plan below a limit must run for the needed rows only. */
@@ -489,14 +467,7 @@ public final class OperatorFactory implements Portioning.Factory {
     return context.measures() == null && NeededRows.matter(plan);
   }
 
-  /** What a subquery that is run again and again has kept; null when a plain run is better. */
-  private @Nullable Operator repeated(PhysicalPlan.Limit limit) {
-    RepeatedOrder order = context.isParallelSafe() ? null : order(limit);
-    Operator rows = order == null ? null : order.start();
-    return rows == null ? null : overSort(limit.input(), _ -> rows);
-  }
-
-  /** The same for the first row of a sort, if the row around says where it begins; else null. */
+  /** The kept first row of a sort, if the row around says where it begins; else null. */
   @Nullable Operator firstBeyond(PhysicalPlan.Sort sort) {
     RepeatedOrder order = orderOfEdge(sort);
     return order == null ? null : order.start();
@@ -541,7 +512,7 @@ public final class OperatorFactory implements Portioning.Factory {
     return OuterFirstRows.of(plan, correlation, this);
   }
 
-  private Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {
+  Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {
     return NeededRows.locked(lock, count -> rowsNeeded - count, this);
   }
 
@@ -576,7 +547,7 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   /** {@link #topOfSort}, unless {@link FirstRowsJoined} gives the rows. */
-  private Operator topOfRun(PhysicalPlan.Sort sort, int rows) {
+  Operator topOfRun(PhysicalPlan.Sort sort, int rows) {
     if (rows == 0 || !FirstRowsJoined.maySuit(sort, this)) {
       return topOfSort(sort, rows);
     }
@@ -614,6 +585,7 @@ public final class OperatorFactory implements Portioning.Factory {
     }
     Supplier<Operator> unordered = () -> TopByKeys.of(sort, rows, this);
     Operator ordered = firstInOrder(sort, rows, unordered);
+    ordered = ordered != null ? ordered : searched(sort.input(), sort.keys(), rows, unordered);
     return ordered == null ? unordered.get() : ordered;
   }
 

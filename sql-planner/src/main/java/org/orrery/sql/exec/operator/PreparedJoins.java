@@ -15,6 +15,7 @@ import org.orrery.sql.exec.join.HashJoinOperator;
 import org.orrery.sql.exec.join.JoinBuild;
 import org.orrery.sql.exec.join.JoinFilters;
 import org.orrery.sql.exec.join.JoinTable;
+import org.orrery.sql.exec.join.KeyJoin;
 import org.orrery.sql.exec.join.LeftRowsFirst;
 import org.orrery.sql.exec.join.PartitionedJoin;
 import org.orrery.sql.exec.operator.SharedInput.Chain;
@@ -139,6 +140,10 @@ final class PreparedJoins implements AutoCloseable {
 
   /** Prepares one run of a join, which may have exchanged its sides after earlier runs. */
   Chain run(HashJoin join, List<KeyFilter> filters, @Nullable BitSet wanted) {
+    if (givenRight(join) == null && factory.isLookUp(join)) {
+      hasFreshJoin = true;
+      return new Chain(() -> new KeyJoin(join, factory), null);
+    }
     PhysicalPlan turned = givenRight(join) == null ? factory.builds().beginRun(join) : null;
     return turned == null ? join(join, filters, wanted) : turned(turned, filters);
   }

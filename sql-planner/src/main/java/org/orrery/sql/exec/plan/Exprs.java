@@ -81,7 +81,15 @@ public final class Exprs {
   /** The input columns that any of some expressions reads. */
   public static BitSet inputSet(List<Expr> expressions) {
     var read = new BitSet();
-    expressions.forEach(each -> inputs(each).forEach(read::set));
+    Consumer<Expr> note =
+        node -> {
+          if (node instanceof Expr.Input column) {
+            read.set(column.index());
+          }
+        };
+    for (int i = 0; i < expressions.size(); i++) {
+      visit(expressions.get(i), note);
+    }
     return read;
   }
 
@@ -401,14 +409,16 @@ public final class Exprs {
 
   /** Whether nobody can tell when an expression is computed, or how often. */
   public static boolean hasNoTrace(Expr expression) {
-    return !has(
-        expression,
-        node ->
-            node instanceof Expr.Subquery
-                || isVolatileCall(node)
-                || isCallWithEffects(node)
-                || isSettingRead(node)
-                || isCountedSet(node));
+    return !has(expression, Exprs::mayLeaveTrace);
+  }
+
+  /** Whether a node itself is what {@link #hasNoTrace} looks for. */
+  static boolean mayLeaveTrace(Expr node) {
+    return node instanceof Expr.Subquery
+        || isVolatileCall(node)
+        || isCallWithEffects(node)
+        || isSettingRead(node)
+        || isCountedSet(node);
   }
 
   /** Whether an expression is made of constants, or parameters too, and immutable calls. */

@@ -11,7 +11,13 @@ package org.orrery.sql.exec.plan;
  */
 public record Reruns(boolean isRepeatable, boolean mayRewind, boolean asksForSettings) {
 
+  private static final Reruns PLAIN = new Reruns(true, true, false);
+
   public static Reruns of(PhysicalPlan plan) {
+    // Asked each time a statement starts, and most plans need only this one walk.
+    if (!new PlanSearch(Modify.class::isInstance, Exprs::mayLeaveTrace).finds(plan)) {
+      return PLAIN;
+    }
     return new Reruns(
         Plans.isRepeatable(plan),
         !Plans.hasExpression(

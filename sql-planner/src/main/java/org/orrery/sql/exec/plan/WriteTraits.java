@@ -93,7 +93,7 @@ public record WriteTraits(
     SequenceDraws ofLater = SequenceDraws.of(later);
     return new WriteTraits(
         readsTarget,
-        Plans.givesRowsOnce(input),
+        Plans.givesRowsOnce(input) || isByNames(input, target),
         Each.any(called, each -> each.volatility() != FunctionDef.Volatility.IMMUTABLE)
             || Each.any(Plans.expressions(write), Exprs::hasSubquery)
             || Plans.callsWriter(input)
@@ -111,6 +111,24 @@ public record WriteTraits(
         ofInput.and(ofLater),
         ofInput.meet(ofLater) || Plans.hasExpression(input, WriteTraits::setsSetting),
         Plans.hasExpression(later, WriteTraits::isBuiltInWithEffects));
+  }
+
+  /** Whether the input takes one row for each name of a stored row, as UPDATE … FROM does. */
+  private static boolean isByNames(PhysicalPlan input, TableTarget target) {
+    int width = target.columnTypes().size();
+    List<Integer> name = List.of(width + Modify.CHUNK_AT, width + Modify.ROW_AT);
+    PhysicalPlan plan = input;
+    while (plan instanceof PhysicalPlan.Project(PhysicalPlan below, List<Expr> outputs)) {
+      name =
+          Each.mapped(
+              name,
+              at ->
+                  at >= 0 && at < outputs.size() && outputs.get(at) instanceof Expr.Input column
+                      ? column.index()
+                      : -1);
+      plan = below;
+    }
+    return plan instanceof PhysicalPlan.DistinctOn first && first.keys().equals(name);
   }
 
   /** The traits of the same write for a list of different keys, or of new rows. */

@@ -38,6 +38,7 @@ public final class ProjectOperator implements Operator {
   private @Nullable BitSet operands;
 
   private @Nullable Supplier<ColumnUse> outputUse;
+  private @Nullable LeadingTexts leading;
   private @Nullable Batch last;
   private boolean isDeferring;
 
@@ -73,7 +74,7 @@ public final class ProjectOperator implements Operator {
   @Override
   public @Nullable Batch next() {
     late.raise();
-    Batch batch = input.next();
+    Batch batch = leading == null ? input.next() : nextLeading(leading);
     if (batch == null) {
       return null;
     }
@@ -92,6 +93,25 @@ public final class ProjectOperator implements Operator {
       complete(output, null);
     }
     return output;
+  }
+
+  private @Nullable Batch nextLeading(LeadingTexts texts) {
+    var read = new BitSet();
+    read.set(texts.column());
+    for (Batch batch = input.next(); batch != null; batch = input.next()) {
+      if (!texts.pays()) {
+        leading = null;
+        return batch;
+      }
+      if (operands != null) {
+        input.complete(batch, read);
+      }
+      Batch kept = texts.of(batch);
+      if (kept.size() > 0) {
+        return kept;
+      }
+    }
+    return null;
   }
 
   private void deferInput() {
@@ -127,7 +147,7 @@ public final class ProjectOperator implements Operator {
   }
 
   /** The input column that an expression passes on; else -1. */
-  private static int passed(Expr output) {
+  static int passed(Expr output) {
     return switch (output) {
       case Expr.Input column -> column.index();
       case Expr.Relabel relabel -> passed(relabel.operand());
@@ -164,6 +184,8 @@ public final class ProjectOperator implements Operator {
     List<SortKey> below = orderOfInput(order, expressions);
     if (below != null) {
       input.readFirst(below, rows);
+    } else if (!order.isEmpty() && mayLeaveOutRows(expressions)) {
+      leading = LeadingTexts.of(order.getFirst(), expressions, rows);
     }
   }
 
@@ -179,17 +201,22 @@ public final class ProjectOperator implements Operator {
       }
       below.add(new SortKey(column, key.lessThan(), key.isDescending(), key.nullsFirst()));
     }
+    return mayLeaveOutRows(outputs) ? below : null;
+  }
+
+  private static boolean mayLeaveOutRows(List<Expr> outputs) {
     for (Expr each : outputs) {
       if (!(each instanceof Expr.Input) && (Exprs.isVolatile(each) || Exprs.hasEffects(each))) {
-        return null;
+        return false;
       }
     }
-    return below;
+    return true;
   }
 
   @Override
   public boolean rewind() {
     late.forget();
+    leading = null;
     return input.rewind();
   }
 

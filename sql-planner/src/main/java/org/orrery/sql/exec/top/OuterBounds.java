@@ -143,7 +143,7 @@ public final class OuterBounds {
 
   /** The further bounds that the row around sets for a column. */
   List<Bound> edges(int column) {
-    return others.stream().filter(each -> scan.columns().indexOf(each.column()) == column).toList();
+    return Each.kept(others, each -> scan.columns().indexOf(each.column()) == column);
   }
 
   /**

@@ -66,6 +66,16 @@ public final class TimeRounds implements Operator {
       long rowCount,
       Operators factory,
       BiFunction<PhysicalPlan.Sort, Integer, Operator> top) {
+    RisingKey key = keyOfRounds(sort, factory);
+    return key == null ? null : new TimeRounds(sort, key, rowCount, factory, top);
+  }
+
+  /** Whether {@link #of} gives an operator. */
+  public static boolean suits(PhysicalPlan.Sort sort, Operators factory) {
+    return keyOfRounds(sort, factory) != null;
+  }
+
+  private static @Nullable RisingKey keyOfRounds(PhysicalPlan.Sort sort, Operators factory) {
     RisingKey key = timeKey(sort, factory);
     return key != null
             && factory.context().access().rowsEstimate(key.scan().table().storageId())
@@ -74,7 +84,7 @@ public final class TimeRounds implements Operator {
             // A sort that runs for each outer row keeps what it learns, by the identity of its
             // plan.
             && !Plans.readsAround(sort)
-        ? new TimeRounds(sort, key, rowCount, factory, top)
+        ? key
         : null;
   }
 

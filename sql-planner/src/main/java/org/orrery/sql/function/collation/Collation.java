@@ -7,6 +7,7 @@ import com.ibm.icu.text.Collator;
 import com.ibm.icu.util.ULocale;
 import com.ibm.icu.util.VersionInfo;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ public record Collation(@Nullable String locale, Letters letters, boolean isDete
       COLLATORS.clear();
     }
     return COLLATORS.computeIfAbsent(requireNonNull(locale), Collation::open).cloneAsThawed();
+  }
+
+  /** The language's order of texts, in which different ones may be equal; for one thread. */
+  public Comparator<String> order() {
+    return collator()::compare;
   }
 
   private static Collator open(String locale) {

@@ -1,0 +1,29 @@
+package org.orrery.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.util.SplittableRandom;
+import org.orrery.it.harness.RowSet;
+
+/**
+ * Draws statements and compares their answers with PostgreSQL's. {@code -Dorrery.seed} begins other
+ * statements, {@code -Dorrery.it.queries} scales their number.
+ */
+abstract class DrawnStatements extends SideBySide {
+  static final long SEED = Long.getLong("orrery.seed", 1);
+  static final int USUAL_COUNT = Integer.getInteger("orrery.it.queries", 400);
+
+  final SplittableRandom random = new SplittableRandom(SEED);
+
+  final String oneOf(String... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
+  /** Both servers give the same rows in the same order. */
+  final void assertSameRows(String query) throws SQLException {
+    assertThat(RowSet.of(ours(), query).rows())
+        .as("-Dorrery.seed=%d: %s", SEED, query)
+        .isEqualTo(RowSet.of(theirs(), query).rows());
+  }
+}
