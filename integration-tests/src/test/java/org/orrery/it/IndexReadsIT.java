@@ -101,6 +101,21 @@ class IndexReadsIT extends HypertableSession {
     assertThat(rowsRead("notes", query)).isBetween(1L, ROWS / 30L);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM (SELECT * FROM notes ORDER BY kind LIMIT 20000) s LIMIT 5",
+        "SELECT * FROM (SELECT * FROM notes ORDER BY id LIMIT 20000) s ORDER BY id LIMIT 5",
+        "SELECT * FROM (SELECT * FROM notes ORDER BY id LIMIT 1048575) s WHERE body > 'a' LIMIT 5",
+        "(SELECT id FROM notes ORDER BY id DESC) UNION ALL (SELECT id FROM notes) LIMIT 5",
+        "SELECT EXISTS (SELECT FROM notes ORDER BY id OFFSET 10)",
+        "SELECT EXISTS (SELECT body FROM notes UNION SELECT kind FROM notes)",
+        "DECLARE c CURSOR FOR SELECT * FROM notes ORDER BY id LIMIT 1048575; FETCH 5 FROM c"
+      })
+  void aSubqueryGivesNoMoreRowsThanItsReaderNeeds(String query) throws SQLException {
+    assertThat(rowsRead("notes", query)).isBetween(1L, ROWS / 20L);
+  }
+
   @Test
   void aSearchOfAWindowThatFindsNothingReadsLittleTwice() throws SQLException {
     String gap =

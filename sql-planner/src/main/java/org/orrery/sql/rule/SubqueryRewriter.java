@@ -83,12 +83,16 @@ final class SubqueryRewriter {
 
   /**
    * The rows of an EXISTS without the sorts, groups, limits and left joins that cannot change its
-   * answer. A LIMIT over FOR UPDATE stays, because it says how many rows are locked.
+   * answer, and with UNION ALL for UNION. A LIMIT over FOR UPDATE stays, because it says how many
+   * rows are locked.
    */
   static RelNode existing(RelNode plan) {
     RelNode rows = plan;
     while (rows instanceof LogicalProject project) {
       rows = project.getInput();
+    }
+    if (rows instanceof LogicalUnion union && !union.all) {
+      return LogicalUnion.create(union.getInputs(), true);
     }
     boolean isNeedless =
         switch (rows) {

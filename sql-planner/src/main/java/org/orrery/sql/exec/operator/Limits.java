@@ -2,7 +2,6 @@ package org.orrery.sql.exec.operator;
 
 import static org.orrery.sql.exec.scan.Pipelines.isOverSort;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -85,11 +84,9 @@ record Limits(OperatorFactory factory, ExecutionContext context, ExpressionCompi
     if (isAnyRowEnough(limit)) {
       return factory.anyRow(input);
     }
-    Operator found =
-        limit.tieKeys().isEmpty()
-            ? factory.searched(input, List.of(), rows, () -> factory.create(input))
-            : null;
-    return found == null ? factory.create(input) : found;
+    Operator first =
+        limit.tieKeys().isEmpty() && limit.fetch() != null ? factory.firstRows(input, rows) : null;
+    return first == null ? factory.create(input) : first;
   }
 
   /** Whether a limit wants one row of plain tables for each outer row. Chunks keep their order. */

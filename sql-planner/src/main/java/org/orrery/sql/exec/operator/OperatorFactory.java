@@ -197,8 +197,12 @@ public final class OperatorFactory implements Portioning.Factory {
         && (Plans.hasExpression(plan, Exprs::changesState) || Plans.skipsLockedRows(plan))) {
       return new NeededRows(this, needed).of(plan);
     }
-    return isOverSort(plan) && !NeededRows.matter(plan)
-        ? sortedForCursor(plan)
+    if (isOverSort(plan) && !NeededRows.matter(plan)) {
+      return sortedForCursor(plan);
+    }
+    var sorts = new InnerSorts(this);
+    return sorts.suit(plan)
+        ? sorts.start(plan, InnerSorts.SOME)
         : JoinInRounds.ofCursor(plan, this);
   }
 
@@ -325,7 +329,7 @@ public final class OperatorFactory implements Portioning.Factory {
   @Override
   public Operator anyRow(PhysicalPlan plan) {
     context.mayStopAfter(1);
-    Operator found = searched(plan, List.of(), 1, () -> create(plan));
+    Operator found = firstRows(plan, 1);
     if (found != null) {
       return found;
     }
@@ -452,6 +456,22 @@ public final class OperatorFactory implements Portioning.Factory {
     return new DistinctOnOperator(create(distinct.input()), distinct, context);
   }
 
+  /** At least so many rows, if a plan has them; null unless it sorts fewer rows for these. */
+  @Nullable Operator firstRows(PhysicalPlan plan, long rows) {
+    var sorts = new InnerSorts(this);
+    return sorts.suit(plan)
+        ? sorts.start(plan, rows)
+        : searched(plan, List.of(), rows, () -> create(plan));
+  }
+
+  /** Whether a scan may begin anew, although its rows may have other ids by then. */
+  boolean mayReadAgain() {
+    return isOfCursor
+        || (whole != null
+            && !Plans.has(
+                whole, node -> node instanceof PhysicalPlan.TableScan scan && scan.withRowIds()));
+  }
+
   /** See {@link WindowSearches#start}. */
   @Nullable Operator searched(
       PhysicalPlan plan, List<SortKey> order, long rows, Supplier<Operator> otherwise) {
@@ -567,6 +587,10 @@ public final class OperatorFactory implements Portioning.Factory {
 
   /** The first rows of a sort, which more may follow. */
   Operator topOfSort(PhysicalPlan.Sort sort, int rows) {
+    var inner = new InnerSorts(this);
+    if (inner.suit(sort.input()) && InnerSorts.give(sort.input(), sort.keys())) {
+      return inner.start(sort.input(), rows);
+    }
     // No index has the order of a value that is computed, such as a distance from the row around.
     boolean isComputed =
         !sort.keys().isEmpty()
