@@ -1,6 +1,5 @@
 package org.orrery.it;
 
-
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
