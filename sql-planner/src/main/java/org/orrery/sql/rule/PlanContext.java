@@ -161,7 +161,13 @@ public final class PlanContext {
   /** The ordering comparison a function stands behind, or null. */
   public @Nullable Comparison ordering(FunctionDef function) {
     String symbol = catalog.functions().symbol(function);
-    return symbol == null ? null : SYMBOLS.get(symbol);
+    if (symbol == null) {
+      return null;
+    }
+    // ~<~ and its siblings compare bytes, as < does in a plan.
+    boolean isOfBytes =
+        Oids.isBuiltIn(function.oid()) && function.name().startsWith("text_pattern_");
+    return SYMBOLS.get(isOfBytes ? symbol.replace("~", "") : symbol);
   }
 
   /** Whether a function stands behind a built-in {@code =}. */

@@ -55,7 +55,7 @@ final class WindowSearches {
   private final Misses misses = new Misses();
 
   /** By the node itself, so that each run of a subquery has the same nodes in its place. */
-  private final Map<PhysicalPlan, Map<Size, End>> ends = new IdentityHashMap<>(1);
+  private final IdentityHashMap<PhysicalPlan, Map<Size, End>> ends = new IdentityHashMap<>(1);
 
   WindowSearches(OperatorFactory factory) {
     this.factory = factory;

@@ -22,7 +22,7 @@ public record Band(@Nullable Limit below, @Nullable Limit above) implements Clue
   private static final Pattern COMPARISON =
       Pattern.compile(
           "(?:int[248]+|float[48]+|bytea|(?:date|time|timestamp|timestamptz|interval|numeric|text"
-              + "|uuid|network)_)([lg])[te](?:_date|_timestamp|_timestamptz)?");
+              + "|text_pattern|uuid|network)_)([lg])[te](?:_date|_timestamp|_timestamptz)?");
 
   /** Built-in operators of ranges and networks. */
   private static final Pattern OF_SPANS =

@@ -283,8 +283,8 @@ public final class ConditionBounds {
         }
       }
       case Expr.Quantified(Expr operand, Expr array, FunctionDef operator, boolean isAll, var _)
-          when !isAll && context.ordering(operator) == Comparison.EQUAL ->
-          addListed(operand, array, bounds);
+          when !isAll ->
+          addAny(operand, operator, array, bounds);
       case Expr.Or(List<Expr> operands) -> {
         List<List<Bound>> branches = new ArrayList<>();
         for (Expr operand : operands) {
@@ -366,6 +366,21 @@ public final class ConditionBounds {
     if (range != null) {
       addBound(range.operand(), Comparison.GREATER_OR_EQUAL, range.low(), bounds);
       addBound(range.operand(), Comparison.LESS_OR_EQUAL, range.high(), bounds);
+    }
+  }
+
+  private void addAny(Expr operand, FunctionDef operator, Expr array, List<Bound> bounds) {
+    Comparison comparison = context.ordering(operator);
+    SqlType element = array.type().element();
+    if (comparison == Comparison.EQUAL) {
+      addListed(operand, array, bounds);
+    } else if (comparison != null
+        && Oids.isBuiltIn(operator.oid())
+        && element != null
+        && ScanOrder.isKept(element)) {
+      boolean isUpper = comparison == Comparison.LESS || comparison == Comparison.LESS_OR_EQUAL;
+      addBound(
+          operand, comparison, Expr.Call.of(ListEdge.of(array.type(), isUpper), array), bounds);
     }
   }
 
