@@ -32,6 +32,10 @@ class IndexReadsIT extends HypertableSession {
             + " FROM generate_series(1, %d) i".formatted(ROWS),
         "ALTER TABLE notes ADD PRIMARY KEY (id)",
         "CREATE INDEX ON notes (kind)",
+        "CREATE TABLE series (t int NOT NULL, device int, v int)",
+        "SELECT create_hypertable('series', by_range('t', 20000))",
+        "CREATE INDEX ON series (device, t)",
+        "INSERT INTO series SELECT i, i % 2, i % 77 FROM generate_series(0, 139999) i",
         "ANALYZE",
         "CHECKPOINT");
   }
@@ -110,10 +114,27 @@ class IndexReadsIT extends HypertableSession {
         "(SELECT id FROM notes ORDER BY id DESC) UNION ALL (SELECT id FROM notes) LIMIT 5",
         "SELECT EXISTS (SELECT FROM notes ORDER BY id OFFSET 10)",
         "SELECT EXISTS (SELECT body FROM notes UNION SELECT kind FROM notes)",
-        "DECLARE c CURSOR FOR SELECT * FROM notes ORDER BY id LIMIT 1048575; FETCH 5 FROM c"
+        "DECLARE c CURSOR FOR SELECT * FROM notes ORDER BY id LIMIT 1048575; FETCH 5 FROM c; CLOSE"
+            + " c"
       })
   void aSubqueryGivesNoMoreRowsThanItsReaderNeeds(String query) throws SQLException {
     assertThat(rowsRead("notes", query)).isBetween(1L, ROWS / 20L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lag(v) OVER (PARTITION BY device ORDER BY t) FROM series) s WHERE t > 139000",
+        "lead(v, 3) OVER (PARTITION BY device ORDER BY t) FROM series) s WHERE t = 70000",
+        "avg(v) OVER (ORDER BY t RANGE 500 PRECEDING) FROM series) s WHERE t BETWEEN 900 AND 999",
+        "sum(v) OVER (PARTITION BY device ORDER BY t) FROM series) s WHERE t < 1000",
+        "rank() OVER (PARTITION BY device ORDER BY t DESC) FROM series) s WHERE rank <= 5",
+        "lead(v) OVER w, row_number() OVER w AS n FROM series"
+            + " WINDOW w AS (PARTITION BY device ORDER BY t DESC)) s WHERE n = 1"
+      })
+  void aWindowReadsOnlyTheTimesThatItsWantedRowsDependOn(String rest) throws SQLException {
+    assertThat(rowsRead("series", "SELECT * FROM (SELECT t, device, " + rest))
+        .isBetween(1L, 14_000L);
   }
 
   @Test

@@ -39,7 +39,9 @@ class RandomInnerSortsIT extends DrawnStatements {
       switch (random.nextInt(5)) {
         case 0 -> assertSameRows(rows + limit());
         case 1 -> assertSameRows(rows + " ORDER BY " + order + limit());
-        case 2 -> assertSameRows("(%s) UNION ALL (%s)".formatted(rows, sorted(order)) + limit());
+        case 2 ->
+            assertSameRows(
+                "(%s) UNION ALL (%s)".formatted(rows, filtered(sorted(order))) + limit());
         case 3 -> assertSameRows("SELECT EXISTS (%s OFFSET 20)".formatted(rows));
         default -> fetch(oneOf(rows, sorted(order)));
       }

@@ -302,6 +302,7 @@ class SpreadScansIT {
         STEPS,
         "SELECT t / 900, sum(v) FROM (" + STEPS + ") s GROUP BY 1 ORDER BY 1",
         "SELECT * FROM (" + STEPS + ") s ORDER BY v, k, t LIMIT 5",
+        "SELECT sum(v) FROM (" + STEPS + ") s WHERE t BETWEEN 4000 AND 17000",
         "SELECT site, sum(v) FROM ("
             + STEPS
             + ") s JOIN numbered_keys USING (k) GROUP BY 1 ORDER BY 1",

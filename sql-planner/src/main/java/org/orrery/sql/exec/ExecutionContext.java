@@ -77,7 +77,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private final List<Runnable> closings = new ArrayList<>();
   private final AtomicLong scannedRows = new AtomicLong();
   private volatile int firstRows = Batch.ROWS_MAX;
-  private @Nullable Map<Object, Object> kept;
+  private final Map<Object, Object> kept = new ConcurrentHashMap<>();
   private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
   private @Nullable IdentityHashMap<PhysicalPlan, RowStore> runOnce;
   private @Nullable PlanMeasures measures;
@@ -614,9 +614,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return rows;
   }
 
-  /** What all calls of a function share during this execution, made by the first of them. */
+  /**
+   * What all calls of a function share during this execution, made by the first of them. Any
+   * thread.
+   */
   public <T> T kept(Object key, Class<T> type, Supplier<T> made) {
-    kept = kept == null ? new HashMap<>() : kept;
     return type.cast(kept.computeIfAbsent(key, _ -> made.get()));
   }
 }

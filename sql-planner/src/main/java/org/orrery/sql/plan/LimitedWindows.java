@@ -10,6 +10,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.top.LeadingRows;
 import org.orrery.sql.exec.top.WindowEnds;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Implementation;
@@ -37,7 +38,7 @@ final class LimitedWindows {
         : new PhysicalPlan.Limit(input, limit.offset(), limit.fetch(), limit.tieKeys());
   }
 
-  /** The input of a filter, with a limit below its window if the filter wants the first numbers. */
+  /** The input of a filter, with fewer rows below its window if the filter wants only some. */
   static PhysicalPlan below(Expr condition, PhysicalPlan input, PlanContext context) {
     if (!(input instanceof PhysicalPlan.Window window)) {
       return input;
@@ -58,21 +59,33 @@ final class LimitedWindows {
         var count = new Expr.Case(List.of(positive), none, BuiltinTypes.INT8);
         boolean isDense = function(window, sides.getFirst()) == WindowFunction.DENSE_RANK;
         if (!window.partition().isEmpty()
-            && window.calls().size() == 1
+            && (window.calls().size() == 1 || hasFewAhead(window))
             && hasManyLosers(window, context.estimates())) {
           FunctionDef atMost = context.comparison("<=", BuiltinTypes.INT8, BuiltinTypes.INT8);
           var test = new Expr.Call(atMost, List.of(sides.getFirst(), count), BuiltinTypes.BOOL);
-          return new PhysicalPlan.Window(
-              window.input(),
-              window.partition(),
-              window.order(),
-              window.calls(),
-              new PhysicalPlan.Window.First(count, test));
+          var first =
+              new PhysicalPlan.Window(
+                  window.input(),
+                  window.partition(),
+                  window.order(),
+                  window.calls(),
+                  new PhysicalPlan.Window.First(count, test));
+          // Later rows have wrong results, on which another condition might fail.
+          boolean isGuarded = window.calls().size() > 1 && Exprs.conjuncts(condition).size() > 1;
+          return isGuarded ? new PhysicalPlan.Filter(first, conjunct) : first;
         }
         return Objects.requireNonNullElse(WindowEnds.upToRank(window, count, isDense), input);
       }
     }
-    return input;
+    return WindowRanges.below(condition, window, context);
+  }
+
+  /** Whether a first row, and those that calls read after it, can be picked before a sort. */
+  private static boolean hasFewAhead(PhysicalPlan.Window window) {
+    return !window.order().isEmpty()
+        && LeadingRows.suits(
+            window.input().types().get(window.order().getFirst().column()),
+            WindowEnds.sum(WindowEnds.rowsAhead(window), 1));
   }
 
   /** Whether a search for the first rows of each partition may leave out enough rows to pay. */

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -13,9 +16,15 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Window;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.plan.WindowCall;
+import org.orrery.sql.exec.scan.NeighbourRows;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
+import org.orrery.sql.exec.stream.MeasuredOperator;
+import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.top.LeadingRows;
+import org.orrery.sql.exec.top.WindowEnds;
 import org.orrery.sql.exec.window.WindowOperator;
 import org.orrery.sql.function.FunctionDef.Implementation;
 import org.orrery.sql.function.WindowFunction;
@@ -27,6 +36,9 @@ import org.orrery.sql.function.WindowFunction;
  */
 final class FirstRanks {
 
+  /** Series with fewer rows for each wanted one are read whole, which all threads do. */
+  private static final int ROWS_A_WANTED_ROW = 32;
+
   private FirstRanks() {}
 
   /** The operator of any window. */
@@ -37,13 +49,23 @@ final class FirstRanks {
       return new WindowOperator(window, factory);
     }
     var count = (long) Objects.requireNonNull(factory.expressions().valueOf(first.count()));
+    if (window.calls().size() > 1) {
+      long read = WindowEnds.sum(WindowEnds.rowsAhead(window), count);
+      return new WindowOperator(
+          window,
+          factory,
+          () -> {
+            Operator few = atEndOfTime(window, read, factory);
+            return few == null ? leading(window.input(), window, read, factory) : few;
+          });
+    }
     List<Integer> groups = groups(window);
     var all =
         new PhysicalPlan.Sort(
             window.input(),
             Stream.concat(window.partition().stream(), window.order().stream()).toList());
     PhysicalPlan.Sort sort = count == 1 ? FirstOfKeys.of(all, groups) : all;
-    if (count == 1 && isRowNumber(window)) {
+    if (count == 1 && is(window.calls().getFirst(), WindowFunction.ROW_NUMBER)) {
       PhysicalPlan numbered = withOnes(new PhysicalPlan.DistinctOn(sort, groups));
       noteSubstitute(window, numbered, factory);
       return factory.create(numbered);
@@ -56,11 +78,82 @@ final class FirstRanks {
         window,
         factory,
         () -> {
-          Operator few =
-              WideRows.candidates(
-                  sort, groups, count, factory, narrow -> winners(window, first, narrow, factory));
+          Operator few = count > 1 ? atEndOfTime(window, count, factory) : null;
+          if (few == null) {
+            few =
+                WideRows.candidates(
+                    sort,
+                    groups,
+                    count,
+                    factory,
+                    narrow -> winners(window, first, narrow, factory));
+          }
           return few == null ? leading(sort.input(), window, count, factory) : few;
         });
+  }
+
+  /**
+   * At least so many first rows of each partition, if these are a hypertable's series in the order
+   * of its time, and long; else null. Storage knows the first row of each, which names them all.
+   */
+  private static @Nullable Operator atEndOfTime(
+      Window window, long count, OperatorFactory factory) {
+    PhysicalPlan input = window.input();
+    if (!(JoinInRounds.belowProjections(input) instanceof PhysicalPlan.TableScan scan)
+        || window.order().isEmpty()
+        || count == 0
+        || !factory.context().hasTables()
+        || countsValues(window)) {
+      return null;
+    }
+    SortKey order = window.order().getFirst();
+    int time = Pipelines.scanColumn(input, order.column());
+    List<Integer> keys = Each.mapped(groups(window), each -> Pipelines.scanColumn(input, each));
+    if (time < 0
+        || keys.contains(-1)
+        || !scan.table().isTime(scan.columns().get(time))
+        || scan.columnTypes().get(time).kind() != PhysicalKind.LONG
+        || !(FirstOfKeys.below(scan, keys, time, order.isDescending(), order.nullsFirst())
+            instanceof PhysicalPlan.TableScan told)
+        || told.indexes().firstOf() == null) {
+      return null;
+    }
+    var rows = new NeighbourRows(scan, keys, time, factory);
+    boolean isBegun = false;
+    try {
+      long seriesMax = rows.tableRows() / ROWS_A_WANTED_ROW / count;
+      if (rows.tableRows() < SharedInput.LARGE_ROWS_MIN
+          || !rows.learn(
+              new TableScanOperator(told, factory, TableScanOperator.splits(told, factory)),
+              seriesMax)) {
+        return null;
+      }
+      rows.beginAtEnd(order.isDescending(), count);
+      Operator projected = projected(input, rows, factory);
+      isBegun = true;
+      return projected;
+    } finally {
+      if (!isBegun) {
+        rows.close();
+      }
+    }
+  }
+
+  /** Whether ties may make a window read more rows than its count and its calls' distances. */
+  private static boolean countsValues(Window window) {
+    return Each.any(window.calls(), call -> is(call, WindowFunction.DENSE_RANK))
+        || (WindowEnds.rowsAhead(window) > 0
+            && Each.any(window.calls(), call -> is(call, WindowFunction.RANK)));
+  }
+
+  /** The projections of a plan over other rows of its scan. */
+  private static Operator projected(PhysicalPlan plan, Operator scanned, OperatorFactory factory) {
+    Operator rows =
+        plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
+            ? new ProjectOperator(
+                projected(input, scanned, factory), outputs, factory.expressions())
+            : scanned;
+    return MeasuredOperator.of(plan, rows, factory.context(), null);
   }
 
   private static List<Integer> groups(Window window) {
@@ -119,10 +212,9 @@ final class FirstRanks {
     }
   }
 
-  private static boolean isRowNumber(Window window) {
-    return window.calls().getFirst().function().implementation()
-            instanceof Implementation.Window(var function)
-        && function == WindowFunction.ROW_NUMBER;
+  private static boolean is(WindowCall call, WindowFunction wanted) {
+    return call.function().implementation() instanceof Implementation.Window(var function)
+        && function == wanted;
   }
 
   private static PhysicalPlan withOnes(PhysicalPlan rows) {

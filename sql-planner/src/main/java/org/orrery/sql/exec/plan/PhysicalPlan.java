@@ -400,8 +400,8 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
     }
 
     /**
-     * The only call numbers or ranks rows, and the reader drops those beyond a count. They may be
-     * missing, or have other numbers beyond it.
+     * A call numbers or ranks rows, and the reader drops those beyond a count. They may be missing,
+     * or have other results. Further calls read a known number of rows ahead.
      *
      * @param count int8 without inputs, never NULL
      * @param test over the window's output: whether a row is within the count

@@ -45,7 +45,7 @@ public record ScanIndexes(
 
   /** Indexes that are asked nothing yet. */
   public static ScanIndexes of(List<KeptExpression> kept, Map<Integer, Integer> widths) {
-    var nothing = new Asked(List.of(), List.of(), List.of(), List.of(), null, List.of());
+    var nothing = new Asked(List.of(), List.of(), List.of(), List.of(), null, List.of(), null);
     return new ScanIndexes(0, 0, Map.of(), nothing, List.of(), kept, widths, null);
   }
 
@@ -64,6 +64,7 @@ public record ScanIndexes(
    * @param tids a tid or an array of tids, known at the start, that has the row's {@code ctid};
    *     null for none
    * @param tidLimits comparisons of the {@code ctid} with constants and parameters
+   * @param window the range that a window above needs; null for none
    */
   public record Asked(
       List<TermBound> terms,
@@ -71,7 +72,8 @@ public record ScanIndexes(
       List<PhysicalPlan.TableScan.Bound> excluded,
       List<Branch> oneOf,
       @Nullable Expr tids,
-      List<PhysicalPlan.TableScan.Bound> tidLimits) {
+      List<PhysicalPlan.TableScan.Bound> tidLimits,
+      @Nullable WindowRange window) {
     public Asked {
       tidLimits = List.copyOf(tidLimits);
       terms = List.copyOf(terms);
@@ -126,7 +128,13 @@ public record ScanIndexes(
     terms.add(further);
     var more =
         new Asked(
-            terms, asked.nullColumns, asked.excluded, asked.oneOf, asked.tids, asked.tidLimits);
+            terms,
+            asked.nullColumns,
+            asked.excluded,
+            asked.oneOf,
+            asked.tids,
+            asked.tidLimits,
+            asked.window);
     return new ScanIndexes(
         ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
   }
@@ -135,7 +143,28 @@ public record ScanIndexes(
   public ScanIndexes inOneOf(List<Branch> oneOf) {
     var more =
         new Asked(
-            asked.terms, asked.nullColumns, asked.excluded, oneOf, asked.tids, asked.tidLimits);
+            asked.terms,
+            asked.nullColumns,
+            asked.excluded,
+            oneOf,
+            asked.tids,
+            asked.tidLimits,
+            asked.window);
+    return new ScanIndexes(
+        ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
+  }
+
+  /** These indexes, asked only for the rows that a window needs. */
+  public ScanIndexes within(WindowRange window) {
+    var more =
+        new Asked(
+            asked.terms,
+            asked.nullColumns,
+            asked.excluded,
+            asked.oneOf,
+            asked.tids,
+            asked.tidLimits,
+            window);
     return new ScanIndexes(
         ofBounds, ofPartial, byFirstColumn, more, optional, kept, widths, firstOf);
   }

@@ -93,14 +93,15 @@ final class ScanFilter {
       List<KeyFilter> ofJoins,
       ExpressionCompiler expressions) {
     KeyTests keys = KeyTests.of(ofJoins, scan.columnTypes());
-    if (scan.filter() == null) {
+    boolean isOfWindow = scan.indexes().asked().window() != null;
+    if (scan.filter() == null && !isOfWindow) {
       return keys == null
           ? null
           : new ScanFilter(List.of(), keys, List.of(), List.of(), expressions);
     }
     var isRanged = new boolean[scan.columns().size()];
     List<Expr> rest = new ArrayList<>();
-    for (Expr conjunct : Exprs.conjuncts(scan.filter())) {
+    for (Expr conjunct : scan.filter() == null ? List.<Expr>of() : Exprs.conjuncts(scan.filter())) {
       Bound bound = LongBounds.saying(conjunct, scan);
       if (bound != null) {
         isRanged[scan.columns().indexOf(bound.column())] = true;
@@ -111,8 +112,8 @@ final class ScanFilter {
         rest.add(open);
       }
     }
-    if (!scan.indexes().optional().isEmpty()) {
-      // The conjunct behind an optional bound costs more to test than the bound.
+    if (isOfWindow || !scan.indexes().optional().isEmpty()) {
+      // A window, or the conjunct behind an optional bound, costs more than testing the range.
       for (ColumnRange range : known) {
         int column = scan.columns().indexOf(range.column());
         if (column >= 0 && (range.low() instanceof Long || range.high() instanceof Long)) {

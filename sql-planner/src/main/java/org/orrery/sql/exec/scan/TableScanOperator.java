@@ -31,6 +31,7 @@ import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.TupleId;
+import org.orrery.sql.exec.plan.WindowRange;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.DerivedValues;
 import org.orrery.storage.api.RowFacts;
@@ -144,6 +145,8 @@ public final class TableScanOperator implements Operator {
     for (ScanRequest.ColumnRange range : further) {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
     }
+    WindowRange window = scan.indexes().asked().window();
+    ranges = ranges == null || window == null ? ranges : Margins.narrowed(ranges, window, factory);
     ScanSplits.Reads reads = reads(scan, factory.context(), further);
     List<ScanRequest.TermCondition> terms =
         TermConditions.of(scan.indexes().asked().terms(), factory);
@@ -232,7 +235,8 @@ public final class TableScanOperator implements Operator {
    * of other tables.
    */
   public static @Nullable List<Split> chunks(PhysicalPlan.TableScan scan, Operators factory) {
-    if (scan.indexes().asked().branchesReadAround()) {
+    WindowRange window = scan.indexes().asked().window();
+    if (scan.indexes().asked().branchesReadAround() || (window != null && window.countsRows())) {
       return null;
     }
     var known = new ArrayList<PhysicalPlan.TableScan.Bound>();

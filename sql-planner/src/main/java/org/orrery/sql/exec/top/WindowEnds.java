@@ -115,8 +115,7 @@ public final class WindowEnds {
   /** The first rows of a window; null when they depend on all rows. */
   private @Nullable PhysicalPlan firstOf(PhysicalPlan.Window window, List<SortKey> order) {
     boolean withPeers = wantsPeers || order.size() > window.order().size();
-    long ahead =
-        window.calls().stream().mapToLong(call -> rowsAhead(call, window.input())).max().orElse(0);
+    long ahead = rowsAhead(window);
     boolean isUnordered = window.order().isEmpty();
     // Without an order all rows are peers.
     boolean needsAll =
@@ -267,7 +266,7 @@ public final class WindowEnds {
   }
 
   /** Whether a call reads a frame that takes peers together. */
-  private static boolean readsPeers(WindowCall call) {
+  public static boolean readsPeers(WindowCall call) {
     boolean readsFrame =
         !(call.function().implementation() instanceof Implementation.Window(var function))
             || function == WindowFunction.FIRST_VALUE
@@ -276,8 +275,16 @@ public final class WindowEnds {
     return readsFrame && call.frame().unit() != WindowFrame.Unit.ROWS;
   }
 
+  /** The most that {@link #rowsAhead(WindowCall, PhysicalPlan)} is for a window's calls. */
+  public static long rowsAhead(PhysicalPlan.Window window) {
+    return window.calls().stream()
+        .mapToLong(call -> rowsAhead(call, window.input()))
+        .max()
+        .orElse(0);
+  }
+
   /** How many rows after the current row a call may read, apart from the row's peers. */
-  private static long rowsAhead(WindowCall call, PhysicalPlan input) {
+  public static long rowsAhead(WindowCall call, PhysicalPlan input) {
     if (!(call.function().implementation() instanceof Implementation.Window(var function))) {
       return rowsAhead(call.frame());
     }
@@ -300,7 +307,7 @@ public final class WindowEnds {
   }
 
   /** How many rows before the current row a call may read, apart from the row's peers. */
-  private static long rowsBehind(WindowCall call, PhysicalPlan input) {
+  public static long rowsBehind(WindowCall call, PhysicalPlan input) {
     if (!(call.function().implementation() instanceof Implementation.Window(var function))) {
       return rowsBehind(call.frame());
     }

@@ -1,0 +1,158 @@
+package org.orrery.sql.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
+import org.orrery.data.Interval;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanIndexes;
+import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.plan.WindowCall;
+import org.orrery.sql.exec.plan.WindowFrame;
+import org.orrery.sql.exec.plan.WindowRange;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.top.WindowEnds;
+import org.orrery.sql.plan.bounds.ConditionBounds;
+import org.orrery.sql.rule.PlanContext;
+
+/**
+ * Hands a range of a window's first sort key down to its scan as a {@link WindowRange}. That serves
+ * a dashboard's range of time over a view with {@code lag} or a moving average.
+ */
+final class WindowRanges {
+
+  /** A day of a zone's calendar is never as long as two. */
+  private static final int SPARE_DAYS = 2;
+
+  private static final int MONTH_DAYS_MAX = 31;
+
+  private WindowRanges() {}
+
+  /** The input of a filter: the window, maybe with a narrowed scan and a filter of its own. */
+  static PhysicalPlan below(Expr condition, PhysicalPlan.Window window, PlanContext context) {
+    TableScan scan = scanOf(window.input());
+    if (scan == null || window.order().isEmpty()) {
+      return window;
+    }
+    SortKey key = window.order().getFirst();
+    int column = Pipelines.scanColumn(window.input(), key.column());
+    if (column < 0 || !suits(scan, column) || !Plans.isPure(window) || !Plans.isClosed(scan)) {
+      return window;
+    }
+    var tests = new ArrayList<Expr>();
+    var wanted = new ArrayList<TableScan.Bound>();
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      List<TableScan.Bound> bounds = bounds(conjunct, key.column(), scan, column, context);
+      if (wanted.addAll(bounds)) {
+        tests.add(conjunct);
+      }
+    }
+    List<Integer> partition =
+        Each.mapped(
+            window.partition(), each -> Pipelines.scanColumn(window.input(), each.column()));
+    boolean mayCount = scan.table().isTime(scan.columns().get(column)) && !partition.contains(-1);
+    SqlType type = scan.columnTypes().get(column);
+    WindowRange.Reach below = reach(window, key.isDescending(), type, mayCount);
+    WindowRange.Reach above = reach(window, !key.isDescending(), type, mayCount);
+    if (wanted.isEmpty() || (below == null && above == null)) {
+      return window;
+    }
+    var range =
+        new WindowRange(scan, column, mayCount ? partition : List.of(), wanted, below, above);
+    PhysicalPlan narrowed = over(window, scan.withIndexes(scan.indexes().within(range)));
+    // Rows outside the range have wrong results, on which another condition might fail.
+    return tests.size() == Exprs.conjuncts(condition).size()
+        ? narrowed
+        : new PhysicalPlan.Filter(
+            narrowed, tests.size() == 1 ? tests.getFirst() : new Expr.And(tests));
+  }
+
+  /** The scan below projections; else null. */
+  private static @Nullable TableScan scanOf(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> scanOf(project.input());
+      case TableScan scan -> scan;
+      default -> null;
+    };
+  }
+
+  private static PhysicalPlan over(PhysicalPlan plan, TableScan scan) {
+    return plan instanceof TableScan
+        ? scan
+        : Plans.withInput(plan, over(Plans.inputs(plan).getFirst(), scan));
+  }
+
+  private static boolean suits(TableScan scan, int column) {
+    SqlType type = scan.columnTypes().get(column);
+    return (type.isInteger() || isTimestamp(type) || type == BuiltinTypes.DATE)
+        && scan.table().columns().get(scan.columns().get(column)).isNotNull()
+        && scan.indexes().firstOf() == null
+        && !scan.withRowIds();
+  }
+
+  private static boolean isTimestamp(SqlType type) {
+    return type == BuiltinTypes.TIMESTAMPTZ || type == BuiltinTypes.TIMESTAMP;
+  }
+
+  /** What a condition on nothing but one of a window's columns says of that column in the scan. */
+  private static List<TableScan.Bound> bounds(
+      Expr conjunct, int ofWindow, TableScan scan, int ofScan, PlanContext context) {
+    var bounds = new ArrayList<TableScan.Bound>();
+    if (Exprs.inputs(conjunct).equals(Set.of(ofWindow))
+        && Exprs.isFixed(conjunct)
+        && Exprs.hasNoTrace(conjunct)) {
+      List<Integer> columns =
+          IntStream.rangeClosed(0, ofWindow).mapToObj(_ -> scan.columns().get(ofScan)).toList();
+      new ConditionBounds(context, columns, ScanIndexes.NONE).addBounds(conjunct, bounds);
+    }
+    return bounds;
+  }
+
+  /** How far a window's calls look in one direction of its order; null if that is not known. */
+  private static WindowRange.@Nullable Reach reach(
+      PhysicalPlan.Window window, boolean isAhead, SqlType type, boolean mayCount) {
+    WindowFrame.BoundKind outward =
+        isAhead ? WindowFrame.BoundKind.OFFSET_FOLLOWING : WindowFrame.BoundKind.OFFSET_PRECEDING;
+    long rowCount = 0;
+    long distance = 0;
+    for (WindowCall call : window.calls()) {
+      WindowFrame.Bound<Expr> end = isAhead ? call.frame().end() : call.frame().start();
+      if (WindowEnds.readsPeers(call) && end.kind() == outward) {
+        boolean isByValues = call.frame().unit() == WindowFrame.Unit.RANGE;
+        distance = Math.max(distance, isByValues ? distance(end.offset(), type) : Long.MAX_VALUE);
+      } else {
+        long rows =
+            isAhead
+                ? WindowEnds.rowsAhead(call, window.input())
+                : WindowEnds.rowsBehind(call, window.input());
+        rowCount = Math.max(rowCount, rows);
+      }
+    }
+    return rowCount == Long.MAX_VALUE || distance == Long.MAX_VALUE || (rowCount > 0 && !mayCount)
+        ? null
+        : new WindowRange.Reach(rowCount, distance);
+  }
+
+  /** The most that a frame's offset moves a value by; the greatest long if that is not known. */
+  private static long distance(@Nullable Expr offset, SqlType type) {
+    if (type.isInteger() && offset instanceof Expr.Constant(Long count, var _)) {
+      return count;
+    }
+    if (!isTimestamp(type) || !(offset instanceof Expr.Constant(Interval length, var _))) {
+      return Long.MAX_VALUE;
+    }
+    long days = MONTH_DAYS_MAX * Math.abs((long) length.months()) + Math.abs((long) length.days());
+    long ofDays = TimeUnit.DAYS.toMicros(days == 0 ? 0 : days + SPARE_DAYS);
+    return WindowEnds.sum(ofDays, Math.max(0, length.micros()));
+  }
+}
