@@ -11,22 +11,12 @@ import org.orrery.it.harness.RowSet;
 /** Queries and writes that begin with one row and follow unique keys give PostgreSQL's answers. */
 @Timeout(3600)
 class RandomKeyJoinsIT extends DrawnStatements {
-  /** Some references are NULL or name no row. */
-  private static final String TABLE =
-      """
-      CREATE TABLE %1$s AS SELECT g AS id, 'n' || g AS name, md5(g::text)::uuid AS code,
-        g / 5 AS part, g %% 5 AS place, nullif(g * 7 %% 23, 3)::int8 AS ref,
-        ('n' || nullif(g * 5 %% 23, 2))::varchar(9) AS ref_name, md5((g * 3 %% 23)::text)::uuid AS ref_code,
-        nullif(g %% 4, 2) AS n
-      FROM generate_series(1, %2$d) g WHERE g <> 13
-      """;
-
   @Test
   void answersAreThoseOfPostgres() throws SQLException {
     for (String table : List.of("small", "large")) {
       runOnBoth(
           List.of(
-              TABLE.formatted(table, table.equals("small") ? 20 : 20_000),
+              filled(table, table.equals("small") ? 20 : 20_000),
               "ALTER TABLE %s ADD PRIMARY KEY (id), ADD UNIQUE (name), ADD UNIQUE (code)"
                       .formatted(table)
                   + ", ADD UNIQUE (part, place)",
@@ -45,6 +35,18 @@ class RandomKeyJoinsIT extends DrawnStatements {
       runOnBoth(List.of("ROLLBACK TO drawn"));
     }
     runOnBoth(List.of("ROLLBACK"));
+  }
+
+  /** Some references are NULL or name no row. */
+  private static String filled(String table, int rowCount) {
+    return """
+    CREATE TABLE %1$s AS SELECT g AS id, 'n' || g AS name, md5(g::text)::uuid AS code,
+      g / 5 AS part, g %% 5 AS place, nullif(g * 7 %% 23, 3)::int8 AS ref,
+      ('n' || nullif(g * 5 %% 23, 2))::varchar(9) AS ref_name, md5((g * 3 %% 23)::text)::uuid AS ref_code,
+      nullif(g %% 4, 2) AS n
+    FROM generate_series(1, %2$d) g WHERE g <> 13
+    """
+        .formatted(table, rowCount);
   }
 
   private String query() {
