@@ -98,9 +98,10 @@ final class Margins {
     }
     TableScan scan = range.scan();
     try (var neighbours = new NeighbourRows(scan, range.partition(), range.column(), factory)) {
+      long rowsMax = neighbours.tableRows() / WANTED_SHARE;
       if (neighbours.tableRows() < TABLE_ROWS_MIN
-          || !neighbours.learn(
-              rowsIn(wanted, range, factory), neighbours.tableRows() / WANTED_SHARE)) {
+          || neighbours.rowsWithin(low(wanted), high(wanted)) > rowsMax
+          || !neighbours.learn(rowsIn(wanted, range, factory), rowsMax)) {
         return null;
       }
       neighbours.beginAt(isLow ? end - 1 : end + 1, isLow, reach.rowCount());
@@ -117,14 +118,19 @@ final class Margins {
 
   private static Operator rowsIn(ColumnRange wanted, WindowRange range, Operators factory) {
     TableScan scan = range.scan();
-    KeySpans span =
-        KeySpans.of(
-            (long) Objects.requireNonNullElse(wanted.low(), Long.MIN_VALUE),
-            (long) Objects.requireNonNullElse(wanted.high(), Long.MAX_VALUE));
+    KeySpans span = KeySpans.of(low(wanted), high(wanted));
     KeyFilter filter =
         KeyFilter.within(range.column(), scan.columnTypes().get(range.column()), span);
     ScanSplits splits = TableScanOperator.splits(scan, factory, List.of(wanted));
     return new TableScanOperator(scan, factory, splits, List.of(filter));
+  }
+
+  private static long low(ColumnRange range) {
+    return (long) Objects.requireNonNullElse(range.low(), Long.MIN_VALUE);
+  }
+
+  private static long high(ColumnRange range) {
+    return (long) Objects.requireNonNullElse(range.high(), Long.MAX_VALUE);
   }
 
   /** A sum that stops at the ends of long. */

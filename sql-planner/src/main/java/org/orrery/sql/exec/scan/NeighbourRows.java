@@ -81,6 +81,14 @@ public final class NeighbourRows implements Operator {
     return splits.roughRows();
   }
 
+  /** How many rows the chunks have that lie within a range of time, roughly. */
+  long rowsWithin(long first, long last) {
+    return splits.all().stream()
+        .filter(each -> each.chunk().rangeStart() >= first && each.chunk().rangeEnd() - 1 <= last)
+        .mapToLong(Split::rowsEstimate)
+        .sum();
+  }
+
   /** Takes the series of some rows of the scan, and closes these; false if they are too many. */
   public boolean learn(Operator rows, long rowsMax) {
     var read = new BitSet();
