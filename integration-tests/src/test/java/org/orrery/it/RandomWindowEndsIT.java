@@ -13,20 +13,12 @@ import org.junit.jupiter.api.Timeout;
 class RandomWindowEndsIT extends DrawnStatements {
   private static final int QUERIES = USUAL_COUNT / 4;
 
-  /** Enough rows for two tries. Times tie, some values of u are NULL, and one device is rare. */
-  private static final String TABLE =
-      """
-      CREATE TABLE %s AS SELECT g AS id, g / 3 AS t, CASE WHEN g %% 9001 > 0 THEN g / 2 END AS u,
-        CASE WHEN g %% 20000 = 19900 THEN 9 ELSE g %% 4 END AS device, nullif(g * 37 %% 701, 3) AS v
-      FROM generate_series(1, 125000) g
-      """;
-
   @Test
   void answersAreThoseOfPostgres() throws SQLException {
     for (String table : List.of("plain", "cut")) {
       runOnBoth(
           List.of(
-              TABLE.formatted(table),
+              filled(table),
               "ALTER TABLE %s ALTER t SET NOT NULL".formatted(table),
               "CREATE INDEX ON %s (device, t)".formatted(table)));
     }
@@ -45,6 +37,16 @@ class RandomWindowEndsIT extends DrawnStatements {
       assertSameRows(query());
     }
     runOnBoth(List.of("ROLLBACK"));
+  }
+
+  /** Enough rows for two tries. Times tie, some values of u are NULL, and one device is rare. */
+  private static String filled(String table) {
+    return """
+    CREATE TABLE %s AS SELECT g AS id, g / 3 AS t, CASE WHEN g %% 9001 > 0 THEN g / 2 END AS u,
+      CASE WHEN g %% 20000 = 19900 THEN 9 ELSE g %% 4 END AS device, nullif(g * 37 %% 701, 3) AS v
+    FROM generate_series(1, 125000) g
+    """
+        .formatted(table);
   }
 
   private String query() {

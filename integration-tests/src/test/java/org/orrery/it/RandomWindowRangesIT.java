@@ -87,6 +87,7 @@ class RandomWindowRangesIT extends DrawnStatements {
   private String summary(String window, String condition) {
     return oneOf(
             "SELECT * FROM (%s) s WHERE %s ORDER BY id",
+            "SELECT * FROM (%s) s WHERE %s ORDER BY t DESC, id LIMIT 5",
             "SELECT device, count(w), sum(w) FROM (%s) s WHERE %s GROUP BY 1 ORDER BY 1")
         .formatted(window, condition);
   }
