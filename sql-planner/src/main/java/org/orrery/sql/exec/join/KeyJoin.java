@@ -23,9 +23,7 @@ import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
-import org.orrery.sql.exec.stream.FilterOperator;
-import org.orrery.sql.exec.stream.MeasuredOperator;
-import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.Restreamed;
 
 /**
  * A join of one row with the row that it names by a unique key, as an order has its customer. A
@@ -201,24 +199,14 @@ public final class KeyJoin implements Operator {
       int column = Pipelines.scanColumn(partners, partnerKeys.get(i));
       keys.add(KeyFilter.ofValues(column, own.types().get(ownKeys.get(i)), List.of(value)));
     }
-    return readAll(lookUp(partners, keys), partners);
+    return readAll(
+        Restreamed.of(partners, factory, scan -> lookUp((PhysicalPlan.TableScan) scan, keys)),
+        partners);
   }
 
-  private Operator lookUp(PhysicalPlan plan, List<KeyFilter> keys) {
-    Operator rows =
-        switch (plan) {
-          case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) ->
-              new ProjectOperator(lookUp(input, keys), outputs, factory.expressions());
-          case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) ->
-              new FilterOperator(lookUp(input, keys), condition, factory.expressions());
-          default -> {
-            var scan = (PhysicalPlan.TableScan) plan;
-            ScanSplits splits =
-                TableScanOperator.splits(scan, factory, KeyFilter.ranges(keys, scan));
-            yield new TableScanOperator(scan, factory, splits, keys);
-          }
-        };
-    return MeasuredOperator.of(plan, rows, factory.context(), null);
+  private Operator lookUp(PhysicalPlan.TableScan scan, List<KeyFilter> keys) {
+    ScanSplits splits = TableScanOperator.splits(scan, factory, KeyFilter.ranges(keys, scan));
+    return new TableScanOperator(scan, factory, splits, keys);
   }
 
   private boolean arePartners(RowStore own, int row, RowStore found, int other) {

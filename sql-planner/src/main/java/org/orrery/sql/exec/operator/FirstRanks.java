@@ -21,8 +21,7 @@ import org.orrery.sql.exec.scan.NeighbourRows;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
-import org.orrery.sql.exec.stream.MeasuredOperator;
-import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.Restreamed;
 import org.orrery.sql.exec.top.LeadingRows;
 import org.orrery.sql.exec.top.WindowEnds;
 import org.orrery.sql.exec.window.WindowOperator;
@@ -129,7 +128,7 @@ final class FirstRanks {
         return null;
       }
       rows.beginAtEnd(order.isDescending(), count);
-      Operator projected = projected(input, rows, factory);
+      Operator projected = Restreamed.of(input, factory, _ -> rows);
       isBegun = true;
       return projected;
     } finally {
@@ -144,16 +143,6 @@ final class FirstRanks {
     return Each.any(window.calls(), call -> is(call, WindowFunction.DENSE_RANK))
         || (WindowEnds.rowsAhead(window) > 0
             && Each.any(window.calls(), call -> is(call, WindowFunction.RANK)));
-  }
-
-  /** The projections of a plan over other rows of its scan. */
-  private static Operator projected(PhysicalPlan plan, Operator scanned, OperatorFactory factory) {
-    Operator rows =
-        plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
-            ? new ProjectOperator(
-                projected(input, scanned, factory), outputs, factory.expressions())
-            : scanned;
-    return MeasuredOperator.of(plan, rows, factory.context(), null);
   }
 
   private static List<Integer> groups(Window window) {

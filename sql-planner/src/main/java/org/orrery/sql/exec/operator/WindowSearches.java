@@ -17,9 +17,7 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.sort.SortOperator;
-import org.orrery.sql.exec.stream.FilterOperator;
-import org.orrery.sql.exec.stream.MeasuredOperator;
-import org.orrery.sql.exec.stream.ProjectOperator;
+import org.orrery.sql.exec.stream.Restreamed;
 import org.orrery.sql.exec.top.TopOperator;
 import org.orrery.sql.exec.top.WindowEnds;
 
@@ -206,7 +204,7 @@ final class WindowSearches {
       var rows = new RowStore(plan.types(), memory);
       found = rows;
       rowsGot = 0;
-      Operator passed = over(plan, end);
+      Operator passed = Restreamed.of(plan, factory, _ -> counted(factory.create(end)));
       try (Operator first =
           order.isEmpty()
               ? passed
@@ -219,19 +217,6 @@ final class WindowSearches {
         }
       }
       return rows;
-    }
-
-    /** The operators of the nodes above the window, with an end in the window's place. */
-    private Operator over(PhysicalPlan node, PhysicalPlan end) {
-      Operator operator =
-          switch (node) {
-            case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) ->
-                new ProjectOperator(over(input, end), outputs, factory.expressions());
-            case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) ->
-                new FilterOperator(over(input, end), condition, factory.expressions());
-            default -> counted(factory.create(end));
-          };
-      return MeasuredOperator.of(node, operator, context, null);
     }
 
     private Operator counted(Operator rows) {
