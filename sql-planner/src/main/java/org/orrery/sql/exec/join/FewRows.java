@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -178,14 +179,17 @@ public record FewRows(
               .toList();
       return !large.isEmpty() && large.stream().allMatch(part -> isKept(part, column));
     }
-    int kept = Pipelines.keptColumn(plan, column);
+    int kept = plan instanceof PhysicalPlan.TableScan ? -1 : KeptForm.askedColumn(plan, column);
     PhysicalPlan.TableScan scan = kept < 0 ? null : Pipelines.scan(plan);
     return scan != null && isIndexed(scan, kept) && !isSmall(scan);
   }
 
   private boolean finds(PhysicalPlan.TableScan scan, int column) {
-    return column < scan.columns().size()
-        && (isIndexed(scan, scan.columns().get(column)) || isSmall(scan));
+    if (column >= scan.columns().size()) {
+      return false;
+    }
+    int asked = KeptForm.askedColumn(scan, column);
+    return (asked >= 0 && isIndexed(scan, asked)) || isSmall(scan);
   }
 
   /** Whether the blocks that a scan's ranges leave have at most so many rows. Decodes none. */

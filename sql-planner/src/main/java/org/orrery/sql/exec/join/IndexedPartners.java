@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -26,7 +27,7 @@ public record IndexedPartners(double rows, int tables) {
   public static IndexedPartners of(PhysicalPlan plan, List<Integer> keys, TableAccess access) {
     for (int key : keys) {
       IndexedPartners found =
-          KeyFilter.canList(plan.types().get(key)) ? of(plan, key, access) : null;
+          KeyFilter.suitsJoins(plan.types().get(key)) ? of(plan, key, access) : null;
       if (found != null && found.rows > 0) {
         return found;
       }
@@ -58,8 +59,7 @@ public record IndexedPartners(double rows, int tables) {
     if (scan == null) {
       return null;
     }
-    boolean isStored = plan instanceof PhysicalPlan.TableScan;
-    int stored = isStored ? scan.columns().get(column) : Pipelines.keptColumn(plan, column);
+    int stored = KeptForm.askedColumn(plan, column);
     boolean isFound =
         stored >= 0
             && FewRows.isIndexed(scan.table(), stored)

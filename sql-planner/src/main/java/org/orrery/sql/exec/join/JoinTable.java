@@ -195,7 +195,7 @@ public final class JoinTable {
         filters.add(KeyFilter.of(columns.left().get(key), type, values).from(rows, column));
       } else if (type.kind() == PhysicalKind.LONG && type != BuiltinTypes.TID) {
         filters.add(KeyFilter.within(columns.left().get(key), type, KeySpans.around(rows, column)));
-      } else if (areFew && others != null && KeyFilter.canList(type)) {
+      } else if (areFew && others != null && KeyFilter.suitsJoins(type)) {
         filters.add(
             KeyFilter.ofValues(columns.left().get(key), type, values(others, key))
                 .from(rows, column));

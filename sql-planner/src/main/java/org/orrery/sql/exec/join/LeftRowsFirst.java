@@ -181,7 +181,7 @@ public final class LeftRowsFirst implements Operator {
     for (int key = 0; key < keys.left().size(); key++) {
       int column = keys.left().get(key);
       SqlType type = rows.types().get(column);
-      if (KeyFilter.canList(type)) {
+      if (KeyFilter.suitsJoins(type)) {
         filters.add(
             KeyFilter.ofValues(keys.right().get(key), type, values(column)).from(rows, column));
       }

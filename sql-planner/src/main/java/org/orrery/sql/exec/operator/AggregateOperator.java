@@ -36,6 +36,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.rows.SpillPartitions;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.PassingRows;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.scan.TopBound;
@@ -86,6 +87,8 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
 
   /** Filters on the keys of the groups, which the input gets too. */
   private final List<KeyFilter> filters;
+
+  private @Nullable PassingRows passing;
 
   private final Queue<QueryMemory.Share> memories = new ConcurrentLinkedQueue<>();
   private final Queue<GroupingSets> created = new ConcurrentLinkedQueue<>();
@@ -147,12 +150,10 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
         return batch;
       }
       // A group that fails a filter may lack some of its rows, so nothing may be computed from it.
-      var selection = new int[batch.size()];
-      for (KeyFilter filter : filters) {
-        batch.select(selection, filter.select(batch, batch.selection(), batch.size(), selection));
-      }
-      if (batch.size() > 0) {
-        return batch;
+      passing = passing == null ? new PassingRows(filters) : passing;
+      Batch kept = passing.of(batch);
+      if (kept.size() > 0) {
+        return kept;
       }
     }
   }

@@ -16,6 +16,7 @@ import org.orrery.sql.exec.plan.PartitionChoice;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySpans;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -186,6 +187,7 @@ final class AppendOperator implements Operator {
       int column = Pipelines.scanColumn(plan, filter.column());
       if (scan == null
           || column < 0
+          || KeptForm.maySuit(filter.type())
           || !ScanOrder.isSame(scan.columnTypes().get(column), filter.type())) {
         continue;
       }

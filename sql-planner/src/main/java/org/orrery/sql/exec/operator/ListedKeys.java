@@ -41,7 +41,7 @@ final class ListedKeys {
     List<SqlType> types = plan.types();
     var filters = new ArrayList<KeyFilter>();
     for (int key = 0; key < keys.length; key++) {
-      if (KeyFilter.canList(types.get(key))) {
+      if (KeyFilter.suitsJoins(types.get(key))) {
         filters.add(KeyFilter.ofRows(key, types.get(key), keys[key], selection, count));
       }
     }

@@ -15,20 +15,20 @@ import org.orrery.sql.exec.rows.KeyTable;
  * UUIDs and names. Storage gives whole blocks where it asks no index. Their other rows would hand
  * their own keys on to the next join, which would then read all of its table. Used by one thread.
  */
-public final class HashedKeys {
+final class HashedKeys {
   private final KeyFilter filter;
   private final List<Object> values;
   private @Nullable KeyTable table;
   private int[] numbers = new int[0];
   private long rowCount;
 
-  public HashedKeys(KeyFilter filter) {
+  HashedKeys(KeyFilter filter) {
     this.filter = filter;
     this.values = Objects.requireNonNull(filter.listed());
   }
 
   /** Whether a filter has such values, for a column of a type. */
-  public static boolean suit(KeyFilter filter, SqlType column) {
+  static boolean suit(KeyFilter filter, SqlType column) {
     return filter.listed() != null
         && column.kind() != PhysicalKind.LONG
         && ScanOrder.isSame(column, filter.type());
@@ -41,7 +41,7 @@ public final class HashedKeys {
   }
 
   /** Selects the rows that have one of the values. */
-  public int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
+  int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
     table = table == null ? newTable() : table;
     numbers = numbers.length < count ? new int[count] : numbers;
     table.find(new Vector[] {batch.column(filter.column())}, selection, count, numbers);

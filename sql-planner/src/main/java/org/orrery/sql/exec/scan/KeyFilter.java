@@ -2,7 +2,6 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
@@ -11,7 +10,6 @@ import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
-import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.type.BuiltinTypes;
@@ -91,7 +89,15 @@ public record KeyFilter(
         || ScanOrder.isFoundByBytes(type);
   }
 
-  /** A filter of a few values, which may repeat, of a type that it {@link #canList}. */
+  /**
+   * Whether a join hands down its keys of a type. Those with several forms of one value, such as
+   * {@code jsonb}, find rows only by {@linkplain KeptForm the one form} that an index keeps.
+   */
+  public static boolean suitsJoins(SqlType type) {
+    return canList(type) || KeptForm.maySuit(type);
+  }
+
+  /** A filter of a few values, which may repeat, of a type that {@link #suitsJoins}. */
   public static KeyFilter ofValues(int column, SqlType type, List<Object> values) {
     if (type.kind() == PhysicalKind.LONG) {
       long[] longs = values.stream().mapToLong(Long.class::cast).toArray();
@@ -183,6 +189,9 @@ public record KeyFilter(
   public static List<ColumnRange> keptRanges(List<KeyFilter> filters, PhysicalPlan chain) {
     var ranges = new ArrayList<ColumnRange>(0);
     for (KeyFilter filter : filters) {
+      if (Pipelines.scanColumn(chain, filter.column) < 0) {
+        KeptForm.addRange(filter, chain, ranges);
+      }
       KeptExpression kept = Pipelines.kept(chain, filter.column);
       if (kept != null && filter.listed != null && isSameOrder(kept.type(), filter.type)) {
         ColumnRange range = ScanBounds.anyOf(kept.column(), filter.listed);
@@ -247,6 +256,7 @@ public record KeyFilter(
         // Too many to look up, but they still leave chunks out.
         ranges.add(new ColumnRange(column, filter.longs.min(), filter.longs.max()));
       }
+      KeptForm.addRange(filter, scan, ranges);
       Integer width =
           filter.type == BuiltinTypes.BPCHAR ? scan.indexes().widths().get(column) : null;
       if (width != null && filter.listed != null) {
@@ -281,34 +291,17 @@ public record KeyFilter(
         && (spans == null || spans.overlap(low, high));
   }
 
-  /** Selects the rows that pass. */
-  public int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
+  /**
+   * Selects the rows that pass a filter of integers or times; see {@link HashedKeys} for others.
+   */
+  int select(Batch batch, int @Nullable [] selection, int count, int[] target) {
     if (spans != null) {
       var values = (LongVector) batch.column(column);
       int kept = spans.select(values.values(), selection, 0, count, target, 0);
       return Selections.whereNull(values, false, target, kept, target);
     }
-    if (longs == null) {
-      List<Object> sorted = Objects.requireNonNull(listed);
-      // Rows may have moved since they had the ids of tids, and only storage knows where.
-      boolean passesAll = type == BuiltinTypes.TID;
-      int kept = 0;
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? i : selection[i];
-        Object value = batch.column(column).get(row);
-        value = value != null && type == BuiltinTypes.BPCHAR ? trimmed(value) : value;
-        target[kept] = row;
-        kept +=
-            passesAll
-                    || (value != null
-                        && Collections.binarySearch(sorted, value, PlainOrder::compare) >= 0)
-                ? 1
-                : 0;
-      }
-      return kept;
-    }
     var values = (LongVector) batch.column(column);
-    int kept = longs.find(values.values(), selection, count, target, null);
+    int kept = Objects.requireNonNull(longs).find(values.values(), selection, count, target, null);
     return values.mayHaveNulls() ? Selections.whereNull(values, false, target, kept, target) : kept;
   }
 }

@@ -9,21 +9,17 @@ import org.orrery.sql.exec.Operator;
 public final class KeyFilterOperator implements Operator {
 
   private final Operator input;
-  private final List<KeyFilter> filters;
-  private final int[] selection = new int[Batch.ROWS_MAX];
+  private final PassingRows passing;
 
   public KeyFilterOperator(Operator input, List<KeyFilter> filters) {
     this.input = input;
-    this.filters = filters;
+    this.passing = new PassingRows(filters);
   }
 
   @Override
   public @Nullable Batch next() {
     for (Batch batch = input.next(); batch != null; batch = input.next()) {
-      Batch kept = batch;
-      for (KeyFilter filter : filters) {
-        kept = kept.at(selection, filter.select(kept, kept.selection(), kept.size(), selection));
-      }
+      Batch kept = passing.of(batch);
       if (kept.size() > 0) {
         return kept;
       }

@@ -28,6 +28,11 @@ final class KeyTests {
   /** So many times are hashed in the time of one search among ranges. */
   private static final int ROWS_A_SEARCH = 32;
 
+  /** Values with parts are costly to hash, so other filters come first. */
+  private static final Comparator<Test> ORDER =
+      Comparator.<Test, Boolean>comparing(test -> KeptForm.maySuit(test.filter.type()))
+          .thenComparingDouble(test -> test.passing);
+
   private final List<Test> tests = new ArrayList<>();
   private final List<Pair> pairs = new ArrayList<>(0);
   private int blockCount;
@@ -187,7 +192,7 @@ final class KeyTests {
       int[] target) {
     boolean isNewRound = blockCount++ % BLOCKS_A_ROUND == 0;
     if (isNewRound) {
-      tests.sort(Comparator.comparingDouble(test -> test.passing));
+      tests.sort(ORDER);
     }
     int kept = count;
     for (Pair pair : pairs) {

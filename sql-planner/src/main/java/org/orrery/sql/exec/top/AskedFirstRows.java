@@ -16,8 +16,8 @@ import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
-import org.orrery.sql.exec.scan.HashedKeys;
 import org.orrery.sql.exec.scan.KeyFilter;
+import org.orrery.sql.exec.scan.PassingRows;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
@@ -230,16 +230,10 @@ public final class AskedFirstRows {
    * @param only storage may give some rows of other keys too, which need not be their first ones
    */
   private boolean read(FirstRowByKey target, ScanSplits from, @Nullable KeyFilter only) {
-    var selection = new int[only == null ? 0 : Batch.ROWS_MAX];
-    HashedKeys hashed =
-        only != null && HashedKeys.suit(only, only.type()) ? new HashedKeys(only) : null;
+    PassingRows passing = only == null ? null : new PassingRows(List.of(only));
     try (var input = new TableScanOperator(scan, factory, from)) {
-      for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        if (hashed != null) {
-          batch.select(selection, hashed.select(batch, batch.selection(), batch.size(), selection));
-        } else if (only != null) {
-          batch.select(selection, only.select(batch, batch.selection(), batch.size(), selection));
-        }
+      for (Batch read = input.next(); read != null; read = input.next()) {
+        Batch batch = passing == null ? read : passing.of(read);
         Vector[] columns = nulls.clone();
         for (int i = 0; i < columns.length; i++) {
           columns[i] = sources.get(i) < 0 ? columns[i] : batch.column(sources.get(i));

@@ -114,6 +114,13 @@ public final class SortKeys {
     return function.oid() == oid && !isCollatable(type) && CanonicalValue.isNeeded(type);
   }
 
+  /** The key that a function which {@link #isCanonical} gives for a value. */
+  public static byte[] canonical(SqlType type, Vector values, int row) {
+    return type.isDefined()
+        ? CanonicalValue.trimmed(type, values, row)
+        : CanonicalValue.of(type, values, row);
+  }
+
   /** The text that has a key; null when the key does not tell. */
   public static byte @Nullable [] textOf(Collation collation, byte[] key) {
     int start = key.length - 1;
