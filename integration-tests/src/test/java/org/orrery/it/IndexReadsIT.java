@@ -36,6 +36,15 @@ class IndexReadsIT extends HypertableSession {
         "SELECT create_hypertable('series', by_range('t', 20000))",
         "CREATE INDEX ON series (device, t)",
         "INSERT INTO series SELECT i, i % 2, i % 77 FROM generate_series(0, 139999) i",
+        "CREATE TABLE names (name text COLLATE \"de-x-icu\" PRIMARY KEY, shelf int, slug text"
+            + " COLLATE \"de-x-icu\", nick text, labels jsonb UNIQUE, span numrange)",
+        "INSERT INTO names SELECT md5(i::text), i % 3, md5(i || 's'), md5(i || 'n'),"
+            + " jsonb_build_object('n', i), numrange(i, i + 1) FROM generate_series(1, 30000) i",
+        "ALTER TABLE names ADD UNIQUE (shelf, slug)",
+        "CREATE INDEX ON names (nick COLLATE \"sv-x-icu\") WHERE shelf = 1",
+        "CREATE INDEX ON names (span)",
+        "CREATE TABLE wanted AS SELECT jsonb_build_object('n', n) AS labels, numrange(n, n + 1) AS"
+            + " span FROM generate_series(7.0, 40000, 9000) n",
         "ANALYZE",
         "CHECKPOINT");
   }
@@ -66,6 +75,7 @@ class IndexReadsIT extends HypertableSession {
         "SELECT min(path), max(lsn) FROM posts",
         "SELECT p.id, m.id FROM posts p LEFT JOIN marks m USING (id) ORDER BY p.path LIMIT 5",
         "SELECT id FROM posts WHERE path BETWEEN '{7,1}' AND '{7,9}'",
+        "SELECT p.id FROM marks m JOIN posts p ON p.doc -> 'rank' = m.doc -> 'rank'",
         "SELECT id FROM posts WHERE path IN ('{7,1}', '{200,9}')",
         "SELECT id FROM posts WHERE doc -> 'rank' = ANY ('{5.0, 700}')",
         "SELECT p.id FROM marks m JOIN posts p ON p.path BETWEEN m.path AND m.path || 9",
@@ -74,6 +84,30 @@ class IndexReadsIT extends HypertableSession {
       })
   void fewRowsAreRead(String query) throws SQLException {
     assertThat(rowsRead("posts", query)).isBetween(1L, ROWS / 100L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM names ORDER BY name LIMIT 5",
+        "SELECT * FROM names WHERE name BETWEEN 'aa' AND 'aa8'",
+        "SELECT * FROM names WHERE shelf = 2 AND slug < 'C' ORDER BY slug DESC LIMIT 5",
+        "SELECT * FROM names WHERE shelf = 1 ORDER BY nick COLLATE \"sv-x-icu\" LIMIT 5"
+      })
+  void uniqueAndPartialIndexesHaveTheOrderOfALanguage(String query) throws SQLException {
+    assertThat(rowsRead("names", query)).isBetween(1L, ROWS / 100L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT name FROM wanted JOIN names USING (labels)",
+        "SELECT name FROM wanted LEFT JOIN names USING (span)",
+        "SELECT name FROM names WHERE labels IN (SELECT labels FROM wanted)",
+        "UPDATE names n SET nick = NULL FROM wanted w WHERE w.labels = n.labels"
+      })
+  void aJoinLooksUpValuesWithSeveralForms(String query) throws SQLException {
+    assertThat(rowsRead("names", query)).isBetween(4L, 8L);
   }
 
   @ParameterizedTest

@@ -143,7 +143,7 @@ public final class ChunkIndexes {
   }
 
   private static List<IndexEntry.Key> plainKeys(IndexEntry index) {
-    return index.keys().stream().map(key -> key.withStoredAs(0)).toList();
+    return index.keys().stream().map(IndexEntry.Key::unstored).toList();
   }
 
   /** The number of the chunk that an index of this name would be on; -1 for none. */

@@ -79,9 +79,7 @@ public record ChunkMove(int fromOid, int toOid, Map<Integer, Integer> columns) {
   /** An index as it is afterwards; it keeps its OID and its name. */
   public IndexEntry moved(IndexEntry index) {
     List<IndexEntry.Key> keys =
-        index.keys().stream()
-            .map(key -> key.withColumn(column(key.column())).withStoredAs(0))
-            .toList();
+        index.keys().stream().map(key -> key.withColumn(column(key.column())).unstored()).toList();
     return ChunkIndexes.copy(index, index.oid(), toOid)
         .withKeys(keys, index.predicateSql())
         .withIncluded(columns(index.included()));

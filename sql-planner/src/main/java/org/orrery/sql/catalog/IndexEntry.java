@@ -1,6 +1,7 @@
 package org.orrery.sql.catalog;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -133,6 +134,17 @@ public record IndexEntry(
     return Each.mapped(keys, key -> key.storedAs() == 0 ? key.column() : key.storedAs());
   }
 
+  /** Some of storage's columns, with the sort keys that the index keeps in place of texts. */
+  public List<Integer> inOrder(List<Integer> columnIds) {
+    var ordered = new ArrayList<>(columnIds);
+    for (Key key : keys) {
+      if (key.orderedAs() != 0) {
+        Collections.replaceAll(ordered, key.column(), key.orderedAs());
+      }
+    }
+    return List.copyOf(ordered);
+  }
+
   /**
    * A condition that computes the expressions that storage does not keep, so that a row fails as it
    * would in PostgreSQL. It is never false. Null when there are no such expressions.
@@ -153,7 +165,7 @@ public record IndexEntry(
 
   /** Whether storage keeps values of keys, or of the condition, beside the rows. */
   public boolean hasStoredValues() {
-    return conditionStoredAs != 0 || hasStoredKeys();
+    return conditionStoredAs != 0 || hasStoredKeys() || Each.any(keys, key -> key.orderedAs() != 0);
   }
 
   /** Whether storage keeps values of keys beside the rows. */
@@ -293,6 +305,8 @@ public record IndexEntry(
    * @param isByBounds whether it has the bounds of users' ranges in these fields; the keys of
    *     earlier builds have their texts
    * @param isByOrderKey whether storage keeps the order keys of the values, as for arrays
+   * @param orderedAs of a unique or partial index, the storage column that keeps the sort keys of
+   *     all rows' texts under a language's collation; 0 for none
    * @param classOid the operator class if it is a user's or an extension's, else 0
    * @param classOptions {@code name=value} for the operator class
    */
@@ -309,6 +323,7 @@ public record IndexEntry(
       boolean isByFields,
       boolean isByBounds,
       boolean isByOrderKey,
+      int orderedAs,
       int classOid,
       List<String> classOptions) {
 
@@ -332,6 +347,7 @@ public record IndexEntry(
           false,
           false,
           false,
+          0,
           0,
           List.of());
     }
@@ -402,6 +418,18 @@ public record IndexEntry(
       return copy.build();
     }
 
+    /** This key, with its sort keys under the number of a storage column; 0 for none. */
+    public Key withOrderedAs(int number) {
+      var copy = new KeyCopy();
+      copy.orderedAs = number;
+      return copy.build();
+    }
+
+    /** This key without the storage columns of its table. */
+    public Key unstored() {
+      return withStoredAs(0).withOrderedAs(0);
+    }
+
     /** A copy with another class of a user's; 0 for the type's built-in class. */
     public Key withClass(int oid) {
       var copy = new KeyCopy();
@@ -438,6 +466,7 @@ public record IndexEntry(
       boolean isByFields = Key.this.isByFields;
       boolean isByBounds = Key.this.isByBounds;
       boolean isByOrderKey = Key.this.isByOrderKey;
+      int orderedAs = Key.this.orderedAs;
       int classOid = Key.this.classOid;
       List<String> classOptions = Key.this.classOptions;
 
@@ -455,6 +484,7 @@ public record IndexEntry(
             isByFields,
             isByBounds,
             isByOrderKey,
+            orderedAs,
             classOid,
             classOptions);
       }

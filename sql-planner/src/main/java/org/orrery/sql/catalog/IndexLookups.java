@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -44,6 +45,7 @@ public final class IndexLookups {
     if (index.conditionStoredAs() != 0) {
       lookups.add(behindCondition(index));
     }
+    lookups.addAll(Each.mapped(lookups, index::inOrder));
     for (IndexEntry.Key key : index.keys()) {
       // A stored key has the lower case, but that of a partial index lacks rows.
       if (key.column() != 0

@@ -33,6 +33,11 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
         if (key.storedAs() != 0) {
           stored.add(of(table, index, key));
         }
+        if (key.orderedAs() != 0) {
+          String name = table.column(key.column()).name();
+          String sql = sortKey(Deparser.identifier(name), key);
+          stored.add(new StoredKey(key.orderedAs(), name, BuiltinTypes.BYTEA, sql));
+        }
       }
       if (index.conditionStoredAs() != 0) {
         String sql = "CASE WHEN " + index.predicateSql() + " THEN true END";
@@ -69,7 +74,6 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
     if (type == null || sql == null) {
       throw Invariant.broken("a stored key of index " + index.name() + " has no type");
     }
-    List<String> collation = key.collationName();
     if (key.isByOrderKey()) {
       type = BuiltinTypes.BYTEA;
       sql = "pg_catalog.%s(%s)".formatted(OrderKeys.FUNCTION.name(), sql);
@@ -84,12 +88,7 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
               .formatted(SortKeys.FUNCTION.name(), sql);
     } else if (key.isBySortKey()) {
       type = BuiltinTypes.BYTEA;
-      sql =
-          "pg_catalog.%s((%s)%s)"
-              .formatted(
-                  SortKeys.FUNCTION.name(),
-                  sql,
-                  collation == null ? "" : " COLLATE " + Deparser.qualifiedName(collation));
+      sql = sortKey(sql, key);
     } else if (type == BuiltinTypes.CITEXT) {
       // Storage knows bytes alone, which are equal when the lower case is.
       type = BuiltinTypes.TEXT;
@@ -105,5 +104,14 @@ public record StoredKey(int number, String name, SqlType type, String sql) {
         name,
         type,
         predicate == null ? sql : "CASE WHEN " + predicate + " THEN " + sql + " END");
+  }
+
+  private static String sortKey(String value, IndexEntry.Key key) {
+    List<String> collation = key.collationName();
+    return "pg_catalog.%s((%s)%s)"
+        .formatted(
+            SortKeys.FUNCTION.name(),
+            value,
+            collation == null ? "" : " COLLATE " + Deparser.qualifiedName(collation));
   }
 }

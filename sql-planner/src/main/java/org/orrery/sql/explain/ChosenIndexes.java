@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.IndexLookups;
@@ -125,7 +126,8 @@ final class ChosenIndexes {
   private static boolean isBackward(IndexOrder order, IndexEntry index) {
     List<Integer> free = order.columnIds().subList(order.fixedCount(), order.columnIds().size());
     return index.keys().stream()
-        .filter(key -> free.contains(key.column()) || free.contains(key.storedAs()))
+        .filter(
+            key -> Each.any(List.of(key.column(), key.storedAs(), key.orderedAs()), free::contains))
         .limit(1)
         .anyMatch(key -> key.isDescending() != order.isDescending());
   }

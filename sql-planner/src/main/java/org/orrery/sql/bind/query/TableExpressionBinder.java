@@ -282,6 +282,7 @@ public final class TableExpressionBinder {
    */
   private static boolean isForLookups(List<IndexEntry> indexes, int storedAs) {
     return Each.any(indexes, index -> index.conditionStoredAs() == storedAs)
+        || Each.any(indexes, index -> Each.any(index.keys(), key -> key.orderedAs() == storedAs))
         || indexes.stream()
             .flatMap(
                 index ->

@@ -475,7 +475,7 @@ public final class IndexCommands {
                             key.parameters(),
                             StorageParameters.ofIndex(IndexEntry.BTREE)))
                     .withNullsNotDistinct(key.nullsNotDistinct())),
-            false);
+            true);
   }
 
   private static ColumnEntry keyColumn(TableEntry table, TableDefinition.Key key, String name) {

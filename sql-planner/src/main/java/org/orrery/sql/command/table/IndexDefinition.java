@@ -174,6 +174,7 @@ final class IndexDefinition {
         false,
         false,
         false,
+        0,
         classOid,
         options);
   }

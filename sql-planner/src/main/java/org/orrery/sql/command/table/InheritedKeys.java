@@ -224,7 +224,7 @@ final class InheritedKeys {
     var keys = new ArrayList<IndexEntry.Key>();
     for (int i = 0; i < numbers.size(); i++) {
       IndexEntry.Key key = index.keys().get(i);
-      keys.add(key.withColumn(numbers.get(i)).withStoredAs(0));
+      keys.add(key.withColumn(numbers.get(i)).unstored());
     }
     List<String> names = IndexColumns.names(catalog, index);
     String name =
@@ -270,7 +270,7 @@ final class InheritedKeys {
   /** The keys as PostgreSQL compares them: their directions do not count. */
   private static List<IndexEntry.Key> plain(IndexEntry index) {
     return index.keys().stream()
-        .map(key -> key.withStoredAs(0).bySortKey(false, false).ascending())
+        .map(key -> key.unstored().bySortKey(false, false).ascending())
         .toList();
   }
 

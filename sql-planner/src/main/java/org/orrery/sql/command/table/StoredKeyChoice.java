@@ -20,6 +20,7 @@ import org.orrery.sql.catalog.StoredKey;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.TextObjects;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.function.collation.Collation;
 import org.orrery.sql.function.collation.OrderKeys;
 import org.orrery.sql.function.collation.SortKeys;
 import org.orrery.sql.function.kernel.CanonicalValue;
@@ -46,23 +47,30 @@ final class StoredKeyChoice {
         || create.elements().stream().anyMatch(each -> each.expression() != null)) {
       return true;
     }
-    if (create.unique() || !(indexed instanceof TableEntry table)) {
+    if (!(indexed instanceof TableEntry table)) {
       return false;
     }
     Expression condition = create.where();
-    if (condition != null) {
-      return !IndexLookups.isAnsweredByColumns(table, condition)
-          && ChunkLayout.of(session, table).isEmpty();
-    }
+    return ((condition != null && !IndexLookups.isAnsweredByColumns(table, condition))
+            || mayNeedOrder(create, table))
+        && ChunkLayout.of(session, table).isEmpty();
+  }
+
+  /** Whether an index on columns may need further keys to give their values in order. */
+  private boolean mayNeedOrder(CreateIndex create, TableEntry table) {
+    boolean isOfAllValues = !create.unique() && create.where() == null;
     boolean mayOrder = create.method() == null || create.method().equals(IndexEntry.BTREE);
     for (IndexElement element : create.elements().reversed()) {
       ColumnEntry column = table.column(Objects.requireNonNull(element.column()));
       if (column == null) {
         continue;
       }
-      if (hasOwnOrder(column, collationOf(element, column))
-          || (mayOrder && OrderKeys.areIndexed(column.type().base()))) {
-        return ChunkLayout.of(session, table).isEmpty();
+      int collation = collationOf(element, column);
+      if (isOfAllValues
+          ? hasOwnOrder(column, collation)
+              || (mayOrder && OrderKeys.areIndexed(column.type().base()))
+          : mayOrder && isOfLanguage(column, collation)) {
+        return true;
       }
       mayOrder &= !endsSeries(table, column);
     }
@@ -103,6 +111,18 @@ final class StoredKeyChoice {
   private boolean hasOwnOrder(ColumnEntry column, int collationOid) {
     return column.type() == BuiltinTypes.CITEXT
         || !ColumnCollations.of(session.catalog(), collationOid).isBytewise();
+  }
+
+  /**
+   * Whether a column's texts are under a language's collation, but equal only with equal bytes. A
+   * unique index then keeps no sort keys to enforce them.
+   */
+  private boolean isOfLanguage(ColumnEntry column, int collationOid) {
+    SqlType type = column.type().base();
+    Collation collation = ColumnCollations.of(session.catalog(), collationOid);
+    return (type == BuiltinTypes.TEXT || type == BuiltinTypes.VARCHAR)
+        && !collation.isBytewise()
+        && collation.isDeterministic();
   }
 
   /**
@@ -154,6 +174,8 @@ final class StoredKeyChoice {
   private boolean lacksKey(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     if (wantsOrderKey(table, index, key)) {
       return !key.isByOrderKey();
+    } else if (wantsSecondKey(table, index, key)) {
+      return key.orderedAs() == 0;
     }
     return key.storedAs() == 0
         && (key.column() == 0 ? isForLookups(table, index, key) : isForOrder(table, index, key));
@@ -196,6 +218,18 @@ final class StoredKeyChoice {
                   && isForLookups(table, index, key));
       if (isKept != (key.storedAs() != 0)) {
         keys.set(i, key.withStoredAs(isKept ? newColumn() : 0));
+      }
+    }
+    return withSecondKeys(table, index.withKeys(keys, index.predicateSql()), mayRewrite);
+  }
+
+  private IndexEntry withSecondKeys(TableEntry table, IndexEntry index, boolean mayRewrite) {
+    var keys = new ArrayList<IndexEntry.Key>();
+    for (IndexEntry.Key key : index.keys()) {
+      if (!wantsSecondKey(table, index, key)) {
+        keys.add(key.withOrderedAs(0));
+      } else {
+        keys.add(mayRewrite && key.orderedAs() == 0 ? key.withOrderedAs(newColumn()) : key);
       }
     }
     return index.withKeys(keys, index.predicateSql());
@@ -279,8 +313,7 @@ final class StoredKeyChoice {
   /** Whether an index needs keys to give a column's texts in order. */
   private boolean isForOrder(TableEntry table, IndexEntry index, IndexEntry.Key key) {
     return mayKeepOrder(index)
-        && key.column() != 0
-        && !String.valueOf(key.operatorClass()).endsWith("_pattern_ops")
+        && isSortedColumn(key)
         && hasOwnOrder(table.column(key.column()), key.collationOid(session.catalog(), table));
   }
 
@@ -292,10 +325,27 @@ final class StoredKeyChoice {
         && OrderKeys.areIndexed(type.base())
         && key.classOid() == 0
         && !isForOrder(table, index, key)
-        && index.keys().stream()
-            .dropWhile(each -> !each.equals(key))
-            .noneMatch(
-                each -> each.column() != 0 && endsSeries(table, table.column(each.column())));
+        && !isOfSeries(table, index, key);
+  }
+
+  /** Whether a unique or partial index needs sort keys, beside what it enforces or marks. */
+  private boolean wantsSecondKey(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+    return index.method().equals(IndexEntry.BTREE)
+        && !index.isOfExclude()
+        && !mayKeepOrder(index)
+        && isSortedColumn(key)
+        && isOfLanguage(table.column(key.column()), key.collationOid(session.catalog(), table))
+        && !isOfSeries(table, index, key);
+  }
+
+  private static boolean isSortedColumn(IndexEntry.Key key) {
+    return key.column() != 0 && !String.valueOf(key.operatorClass()).endsWith("_pattern_ops");
+  }
+
+  private static boolean isOfSeries(TableEntry table, IndexEntry index, IndexEntry.Key key) {
+    return index.keys().stream()
+        .dropWhile(each -> !each.equals(key))
+        .anyMatch(each -> each.column() != 0 && endsSeries(table, table.column(each.column())));
   }
 
   /**

@@ -138,8 +138,8 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
     }
     Map<Integer, Integer> byFirstColumn = new HashMap<>();
     for (IndexEntry index : catalog.indexes(scan.table().tableOid())) {
-      for (int columnId : List.of(index.storedColumns().getFirst(), index.columns().getFirst())) {
-        int column = scan.table().indexOf(columnId);
+      for (List<Integer> lookup : lookups(index)) {
+        int column = scan.table().indexOf(lookup.getFirst());
         if (index.predicateSql() == null && column >= 0) {
           byFirstColumn.putIfAbsent(column, index.oid());
         }
@@ -154,9 +154,19 @@ public record IndexPath(IndexEntry index, List<Bound> bounds, List<TermBound> te
 
   /** A text with a kept sort key is found by that key in a range, and by its bytes if equal. */
   private static List<Bound> boundsOf(TableScan scan, IndexEntry index) {
-    List<Bound> ofKept = boundsOf(scan, index.storedColumns());
-    List<Bound> ofColumns = index.hasStoredKeys() ? boundsOf(scan, index.columns()) : ofKept;
-    return ofColumns.size() > ofKept.size() ? ofColumns : ofKept;
+    List<Bound> best = List.of();
+    for (List<Integer> lookup : lookups(index)) {
+      List<Bound> bounds = boundsOf(scan, lookup);
+      best = bounds.size() > best.size() ? bounds : best;
+    }
+    return best;
+  }
+
+  private static List<List<Integer>> lookups(IndexEntry index) {
+    List<Integer> columns = index.columns();
+    return index.hasStoredValues()
+        ? List.of(index.storedColumns(), columns, index.inOrder(columns))
+        : List.of(columns);
   }
 
   private static List<Bound> boundsOf(TableScan scan, List<Integer> columnIds) {
