@@ -272,10 +272,7 @@ public final class HeapGuard {
     return usedBytes() + bytes <= usable() || HAS_RESERVE.isBound();
   }
 
-  /**
-   * Whether a third of the heap is in use, garbage included. The collector begins to mark at 45 %,
-   * and until it is done large arrays can fill the heap without another collection.
-   */
+  /** Whether a third of the heap is in use, garbage included. */
   static boolean isFilling() {
     return usedBytes() > Runtime.getRuntime().maxMemory() / 3;
   }

@@ -4,17 +4,18 @@ import java.lang.ref.WeakReference;
 
 /**
  * Stops work that fills the heap step by step without asking {@link HeapGuard}. The work checks
- * wherever it looks for a cancel, so a check must be cheap: it looks at the heap only after a
- * collection. If that has left a third of the heap in use, the next one may come too late, and the
- * checks go on looking.
+ * wherever it looks for a cancel, so a check must be cheap: it looks at the heap after a
+ * collection, and else only now and then. Once a third of the heap is in use, it looks often.
  *
- * <p>Nobody knows whose objects fill the heap. But filling it takes long, so work that has not
- * lived through a collection is spared. Any thread.
+ * <p>Nobody knows whose objects fill the heap. But filling it takes long, so work that has made few
+ * checks and has not lived through a collection is spared. Any thread.
  */
 public final class HeapWatch {
-
   /** Checks between two looks at such a heap; a look takes a lock of the JVM's. */
   private static final int CHECKS_A_LOOK = 2;
+
+  /** The same for any heap: while the collector marks, large arrays begin no collection. */
+  private static final int CHECKS_A_RARE_LOOK = 64;
 
   /** Its object is gone after the next collection. */
   private static volatile WeakReference<Object> newestMark = new WeakReference<>(new Object());
@@ -22,7 +23,9 @@ public final class HeapWatch {
   private volatile WeakReference<Object> mark = mark();
 
   /** Threads that share the watch may lose each other's counts, which only delays a look. */
-  private int checksLeft = CHECKS_A_LOOK;
+  private int checkCount;
+
+  private int checksALook = CHECKS_A_RARE_LOOK;
 
   private static WeakReference<Object> mark() {
     WeakReference<Object> known = newestMark;
@@ -37,8 +40,9 @@ public final class HeapWatch {
   public void restart() {
     if (mark.refersTo(null)) {
       mark = mark();
-      checksLeft = CHECKS_A_LOOK;
     }
+    checkCount = 0;
+    checksALook = CHECKS_A_RARE_LOOK;
   }
 
   /**
@@ -47,15 +51,16 @@ public final class HeapWatch {
    * @throws org.orrery.base.error.OrreryException {@code 53200} when it is about to run out
    */
   public void check() {
-    if (!mark.refersTo(null) || --checksLeft > 0) {
+    if (++checkCount < (mark.refersTo(null) ? CHECKS_A_LOOK : checksALook)) {
       return;
     }
     if (HeapGuard.isFilling()) {
+      checksALook = CHECKS_A_LOOK;
       // Before the count begins anew: work that handles the error is refused at its next check.
       HeapGuard.requireHalfOfReserve();
+      checkCount = 0;
     } else {
-      mark = mark();
+      restart();
     }
-    checksLeft = CHECKS_A_LOOK;
   }
 }

@@ -10,6 +10,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -95,21 +96,51 @@ class HeapGuardTest {
 
   @Test
   void youngObjectsAreCollectedFirstWhereThatCanHelp() throws IOException, InterruptedException {
+    assertThat(outputOf(SmallHeap.class, 45)).containsSubsequence("mostly young", "mostly full");
+  }
+
+  /** While the collector marks, large arrays begin no collection; here it never begins to mark. */
+  @Test
+  void workThatFillsTheHeapWithoutACollectionIsStopped() throws IOException, InterruptedException {
+    assertThat(outputOf(LargeArrays.class, 100)).contains(SqlState.OUT_OF_MEMORY.toString());
+  }
+
+  /** Runs a class in a small heap, of which the collector marks from some percent on. */
+  private static List<String> outputOf(Class<?> main, int percent)
+      throws IOException, InterruptedException {
     Process child =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xms128m",
                 "-Xmx128m",
                 "-XX:+UseG1GC",
+                "-XX:InitiatingHeapOccupancyPercent=" + percent,
                 "-cp",
                 System.getProperty("java.class.path"),
-                SmallHeap.class.getName())
+                main.getName())
             .redirectErrorStream(true)
             .start();
     String output = new String(child.getInputStream().readAllBytes(), UTF_8);
 
     assertThat(child.waitFor()).as(output).isZero();
-    assertThat(output.lines()).containsSubsequence("mostly young", "mostly full");
+    return output.lines().toList();
+  }
+
+  /** Keeps arrays that are too small to be asked for, until the watch objects. */
+  static final class LargeArrays {
+    private LargeArrays() {}
+
+    public static void main(String[] args) {
+      var watch = new HeapWatch();
+      var live = new ArrayList<byte[]>();
+      try {
+        while (live.add(new byte[900_000])) {
+          watch.check();
+        }
+      } catch (OrreryException e) {
+        System.out.println(e.state());
+      }
+    }
   }
 
   /** Makes garbage in a heap with some room, then with hardly any; tells how it was collected. */
