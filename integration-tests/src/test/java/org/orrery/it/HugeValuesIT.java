@@ -100,7 +100,7 @@ class HugeValuesIT {
     }
   }
 
-  /** None of these asks for its memory. */
+  /** No single step of these is large. */
   @Lengthy
   @ParameterizedTest
   @ValueSource(
@@ -110,6 +110,9 @@ class HugeValuesIT {
         AS 'BEGIN RETURN deeper(a || ''x''); END';
         SELECT deeper(repeat('x', 900000))\
         """,
+        "SELECT ('[' || repeat('1e9999,', 100000) || '1]')::jsonb IS NULL",
+        "SELECT cardinality(('{' || repeat('1e99,', 2500000) || '1}')::numeric[])",
+        "SELECT cardinality(array_fill(1, ARRAY[1000000])::numeric(1000, 900)[])",
         """
         DO $$ BEGIN LOOP
           EXECUTE format('COMMENT ON SCHEMA public IS %L', repeat('x', 400000) || random());

@@ -2,6 +2,7 @@ package org.orrery.data;
 
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * PostgreSQL's numeric: a decimal number with a display scale (the {@link BigDecimal}'s scale,
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * NaN equals itself. {@code equals} compares values, not scales.
  */
 public final class Numeric implements Comparable<Numeric> {
+  private static final int FEW_ZEROS = 100;
 
   /** Not a number. */
   public static final Numeric NAN = new Numeric(Kind.NAN, null);
@@ -65,6 +67,10 @@ public final class Numeric implements Comparable<Numeric> {
 
   /** A number; a negative scale becomes 0. */
   public static Numeric of(BigDecimal value) {
+    if (value.scale() < -FEW_ZEROS) {
+      // A short text such as 1e100000 takes 40 kB, and an array or a document may have many.
+      HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
+    }
     return new Numeric(Kind.FINITE, value.scale() < 0 ? value.setScale(0) : value);
   }
 

@@ -2,6 +2,7 @@ package org.orrery.data;
 
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.limit.HeapGuard;
 
 /**
  * Decimal numbers. A value is {@code mantissa × 10^-scale}; one whose mantissa needs more than 64
@@ -9,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NumericVector extends Vector {
 
+  /** A big value without its digits. */
+  private static final int BIG_BYTES = 128;
+
   private final long[] mantissas;
   private final int[] scales;
   private @Nullable Numeric @Nullable [] big;
+
+  /** Of the big values that were set since the heap was last asked for room. */
+  private int unaskedBytes;
 
   /** A vector of {@code capacity} zeros. */
   public NumericVector(int capacity) {
@@ -104,6 +111,11 @@ public final class NumericVector extends Vector {
     }
     big[row] = value;
     mantissas[row] = 0;
+    unaskedBytes += BIG_BYTES + (mantissa == null ? 0 : mantissa.bitLength() / Byte.SIZE);
+    if (unaskedBytes >= HeapGuard.REQUEST_BYTES_MIN) {
+      unaskedBytes = 0;
+      HeapGuard.requireAgain(HeapGuard.REQUEST_BYTES_MIN);
+    }
   }
 
   @Override
@@ -115,6 +127,7 @@ public final class NumericVector extends Vector {
   public void clear() {
     super.clear();
     big = null;
+    unaskedBytes = 0;
   }
 
   @Override
