@@ -212,6 +212,26 @@ class IndexReadsIT extends HypertableSession {
         .isLessThan(number("SELECT hypertable_size('by_texts')") * 5 / 4);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {3, 500})
+  void theNewestRowOfEachSetOfLabelsTakesNoScanOfItsOwn(int sets) throws SQLException {
+    String table = "points_" + sets;
+    execute(
+        "CREATE TABLE %s (t int NOT NULL, labels jsonb)".formatted(table),
+        "SELECT create_hypertable('%s', by_range('t', 100000))".formatted(table),
+        "CREATE INDEX ON %s (labels, t DESC)".formatted(table),
+        "INSERT INTO %s SELECT i, to_jsonb('h' || i %% 500) FROM generate_series(1, 50000) i"
+            .formatted(table),
+        "CHECKPOINT");
+    String newest =
+        ("SELECT max(t) FROM (SELECT to_jsonb('h' || i) AS labels FROM generate_series(1, %d) i) s,"
+                + " LATERAL (SELECT t FROM %s WHERE labels = s.labels ORDER BY t DESC LIMIT 1) l")
+            .formatted(sets, table);
+
+    assertThat(number(newest)).isEqualTo(49_500 + Math.min(sets, 499));
+    assertThat(rowsRead(table, newest)).isBetween(1L, 20L * sets + 10_000);
+  }
+
   @Test
   void theNewestRowOfEachLabelIsFoundBesideAnIndexInTheirOrder() throws SQLException {
     String newest = "SELECT DISTINCT ON (labels) time FROM metrics ORDER BY labels, time DESC";

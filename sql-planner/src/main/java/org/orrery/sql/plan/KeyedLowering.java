@@ -12,12 +12,15 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.plan.estimate.RowEstimates;
 import org.orrery.sql.rule.CorrelatedRows;
@@ -61,8 +64,9 @@ final class KeyedLowering {
       return rows == null ? each : rows;
     }
     // Where keys have many rows, only storage knows the first one of each.
+    boolean hasLooseKeys = hasLooseKeys(each);
     PhysicalPlan.KeyedRows firsts =
-        Plans.has(each, PhysicalPlan.Append.class::isInstance)
+        hasLooseKeys || Plans.has(each, PhysicalPlan.Append.class::isInstance)
             ? forAllKeys(firstOfSort(withoutLimit(plan)), each, Long.MAX_VALUE)
             : null;
     return firsts != null
@@ -71,7 +75,22 @@ final class KeyedLowering {
                 node ->
                     node instanceof PhysicalPlan.TableScan scan && scan.indexes().firstOf() != null)
         ? firsts
-        : each;
+        : hasLooseKeys ? rows : each;
+  }
+
+  /**
+   * Whether a scan compares values with the outer row's whose bytes may differ, as those of {@code
+   * jsonb} do. The runs of such a scan share nothing by themselves.
+   */
+  private static boolean hasLooseKeys(PhysicalPlan plan) {
+    return Plans.hasExpression(
+        plan,
+        node ->
+            node instanceof Expr.Call call
+                && call.arguments().size() == 2
+                && KeptForm.maySuit(call.arguments().getFirst().type())
+                && call.type() == BuiltinTypes.BOOL
+                && !Exprs.isFixed(call));
   }
 
   /** Null when the query reads more of the outer row than keys. */
@@ -148,7 +167,8 @@ final class KeyedLowering {
               && (count > 1
                   || (count == 1
                       && (Pipelines.scan(limit.input()) != null
-                          || Plans.readsSeveral(limit.input())))) ->
+                          || Plans.readsSeveral(limit.input())
+                          || hasLooseKeys(limit)))) ->
           count;
       default -> Long.MAX_VALUE;
     };

@@ -28,6 +28,7 @@ import org.apache.calcite.util.ImmutableIntList;
 import org.apache.calcite.util.Util;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
@@ -261,7 +262,8 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     }
     SqlType left = PgRelType.typeOf(call.getOperands().getFirst().getType());
     SqlType right = PgRelType.typeOf(call.getOperands().getLast().getType());
-    return ScanOrder.isKept(left) && (left == right || (left.isInteger() && right.isInteger()));
+    return (ScanOrder.isKept(left) || left == BuiltinTypes.JSONB)
+        && (left == right || (left.isInteger() && right.isInteger()));
   }
 
   /**

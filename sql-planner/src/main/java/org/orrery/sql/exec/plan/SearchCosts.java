@@ -87,11 +87,14 @@ public final class SearchCosts {
 
   /** Whether a scan bounds a leading column by a value of an outer row, or by another value. */
   private static boolean hasLeadingBound(TableScan scan, boolean isOfOuterRow) {
-    return Each.any(
-        scan.bounds(),
+    Predicate<TableScan.Bound> isLeading =
         bound ->
             Exprs.has(bound.value(), Expr.Outer.class::isInstance) == isOfOuterRow
-                && leads(scan.table(), bound.column()));
+                && leads(scan.table(), bound.column());
+    // The outer row's jsonb gives a range of bytes.
+    return Each.any(scan.bounds(), isLeading)
+        || (isOfOuterRow
+            && Each.any(scan.indexes().optional(), each -> Each.any(each.bounds(), isLeading)));
   }
 
   private static boolean leads(TableSchema table, int column) {

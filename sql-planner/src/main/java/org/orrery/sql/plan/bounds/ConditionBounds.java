@@ -107,14 +107,14 @@ public final class ConditionBounds {
     }
     PrefixCondition prefix =
         conjunct instanceof Expr.Call call ? PrefixCondition.of(call.function()) : null;
-    if (prefix == null || !Exprs.isFixed(conjunct)) {
+    if (prefix == null || Exprs.hasSubquery(conjunct)) {
       return;
     }
     List<Expr> sides = Exprs.children(conjunct);
     if (prefix == PrefixCondition.JSONB_EQUALS) {
       addEdges(prefix, sides, optional);
       addEdges(prefix, sides.reversed(), optional);
-    } else if (!(sides.getLast() instanceof Expr.Constant)) {
+    } else if (Exprs.isFixed(conjunct) && !(sides.getLast() instanceof Expr.Constant)) {
       addEdges(prefix, sides, optional);
     }
   }
