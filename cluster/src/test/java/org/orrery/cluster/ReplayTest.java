@@ -85,10 +85,7 @@ class ReplayTest {
           try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
             TableAccess tables = node.tables();
             // These stay hot, so that the log is kept.
-            for (long chunk = 1; chunk < 9; chunk++) {
-              TestTables.insert(
-                  tables, TestTables.SERIES, TestTables.range(chunk * 1000, chunk * 1000 + 1, "a"));
-            }
+            insertIntoChunks(tables, 1, 9, 1);
             TestTables.insert(tables, TestTables.SERIES, TestTables.range(0, 50, "a"));
             try (Transaction transaction = tables.begin(Isolation.READ_COMMITTED)) {
               long chunkId =
@@ -109,6 +106,51 @@ class ReplayTest {
           }
           return true;
         });
+  }
+
+  /** An older snapshot keeps the chunk in the manifest, while the log lets its first entries go. */
+  @Test
+  void aDroppedChunkNeedsNothingOfTheLog() {
+    Simulation.run(
+        1,
+        (scheduler, clock) -> {
+          var disk = new SimFileStore();
+          SimFileStore left;
+          try (LocalNode node = TestTables.node(disk, scheduler, clock, CrashWorkload.SMALL)) {
+            TableAccess tables = node.tables();
+            TestTables.insert(tables, TestTables.SERIES, TestTables.range(0, 5, "a"));
+            node.sealAll();
+            TestTables.insert(tables, TestTables.SERIES, TestTables.range(5, 10, "a"));
+            // These stay hot, so that each shard replays what follows.
+            insertIntoChunks(tables, 1, 9, 1);
+            try (Transaction transaction = tables.begin(Isolation.READ_COMMITTED)) {
+              TestTables.delete(tables, TestTables.SERIES, transaction, 7);
+              transaction.commit();
+            }
+            try (Transaction reader = tables.begin(Isolation.REPEATABLE_READ)) {
+              var chunks = tables.chunks(TestTables.SERIES.storageId(), reader.snapshot());
+              drop(tables, chunks.getFirst().chunkId());
+              // Sealing these moves the start of the log.
+              insertIntoChunks(tables, 9, 17, 300);
+              pause(clock);
+              left = disk.crash(1);
+            }
+          }
+          for (int start = 0; start < 2; start++) {
+            try (LocalNode node = TestTables.node(left, scheduler, clock, CrashWorkload.SMALL)) {
+              assertThat(TestTables.rows(node.tables(), TestTables.SERIES)).hasSize(8 + 8 * 300);
+              pause(clock);
+              left = left.crash(1);
+            }
+          }
+          return true;
+        });
+  }
+
+  private static void insertIntoChunks(TableAccess tables, long first, long end, int rows) {
+    for (long time = first * 1000; time < end * 1000; time += 1000) {
+      TestTables.insert(tables, TestTables.SERIES, TestTables.range(time, time + rows, "a"));
+    }
   }
 
   @Test
@@ -394,7 +436,7 @@ class ReplayTest {
         lines.add(shard.group() + " until " + shard.timestamp());
         lines.add("open " + shard.openTransactions());
         lines.add("commits " + new TreeMap<>(shard.commits()));
-        for (long chunkId : shard.chunkIds(_ -> true)) {
+        for (long chunkId : shard.chunkIds()) {
           Chunk chunk = shard.chunk(chunkId);
           if (chunk != null) {
             describe(chunk, 0, lines);

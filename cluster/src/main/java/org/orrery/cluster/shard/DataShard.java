@@ -118,10 +118,17 @@ public final class DataShard implements LogStateMachine {
     return group;
   }
 
-  /** Adds a chunk that was recovered from the manifest, before the log is replayed. */
+  /**
+   * Adds a chunk that was recovered from the manifest, before the log is replayed. A dropped one
+   * only waits for its removal: the log may have lost the first entries that it would need.
+   */
   public void addRecovered(Chunk chunk, ChunkState state) {
     lock.lock();
     try {
+      if (!isPlaced.test(state.info().chunkId())) {
+        retired.add(new Retired(chunk, oracle.last()));
+        return;
+      }
       var entry = new ShardChunk(chunk, memory, clock, ShardChunk.CLEAN);
       chunks.put(state.info().chunkId(), entry);
       changed(entry);
@@ -467,16 +474,9 @@ public final class DataShard implements LogStateMachine {
     }
   }
 
-  /** The numbers of some chunks, in order. */
-  public List<Long> chunkIds(LongPredicate isWanted) {
-    List<Long> chunkIds = new ArrayList<>();
-    for (long chunkId : chunks.keySet()) {
-      if (isWanted.test(chunkId)) {
-        chunkIds.add(chunkId);
-      }
-    }
-    chunkIds.sort(null);
-    return chunkIds;
+  /** The numbers of the chunks, in order. */
+  public List<Long> chunkIds() {
+    return chunks.keySet().stream().sorted().toList();
   }
 
   /** Whether there is no chunk. */

@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Recovers transactions once all logs are replayed, before sessions connect. A transaction with a
  * commit record is resolved wherever it still has intents. Prepared transactions get their locks
- * back, and all others are aborted. Chunks without a storage, and storages that no transaction
- * made, are removed.
+ * back, and all others are aborted. Storages that no transaction made are removed.
  */
 public final class TransactionRecovery {
 
@@ -76,14 +75,6 @@ public final class TransactionRecovery {
 
   private void sweep(List<Prepared> prepared) {
     var protocol = new CommitProtocol(context, context.oracle()::beginCommit);
-    for (ShardOwners owners : context.shards()) {
-      List<Long> orphans =
-          owners.shard().chunkIds(chunkId -> context.meta().place(chunkId) == null);
-      if (!orphans.isEmpty()) {
-        LOG.info("chunks.swept shard={} chunks={}", owners.shard().group().value(), orphans);
-        Proposals.await(owners.drop(orphans));
-      }
-    }
     List<Long> storages =
         context.meta().placedStorages().stream()
             .filter(storageId -> !context.meta().isStorage(storageId) && !hasRows(storageId))
