@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -172,6 +173,8 @@ final class CrashWorkload {
       }
     } catch (OrreryException | AssertionError e) {
       failure.compareAndSet(null, e);
+    } finally {
+      writer.leave();
     }
   }
 
@@ -210,7 +213,9 @@ final class CrashWorkload {
     requireSound(store, run);
     try (LocalNode node = open(store)) {
       // A writer that meets a key of a lost transaction would ask again for ever.
-      assertThat(node.openTransactions()).as("%s: lost transactions", run).isEmpty();
+      assertThat(Set.copyOf(node.openTransactions()))
+          .as("%s: lost transactions", run)
+          .hasSameSizeAs(node.tables().prepared().list());
       Catalog catalog = Catalog.of(node);
       for (Writer writer : writers) {
         writer.verify(node.tables(), catalog, run);

@@ -12,16 +12,19 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.cluster.Contents.Catalog;
 import org.orrery.cluster.Contents.Table;
 import org.orrery.cluster.TestTables.Name;
+import org.orrery.cluster.owner.OwnerErrors;
 import org.orrery.storage.api.CatalogEdit;
 import org.orrery.storage.api.CatalogObject;
 import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.KeyConflicts;
 import org.orrery.storage.api.MergeScope;
+import org.orrery.storage.api.PreparedTransaction;
 import org.orrery.storage.api.RowLock;
 import org.orrery.storage.api.SequenceStore;
 import org.orrery.storage.api.Snapshot;
@@ -47,8 +50,10 @@ final class Writer {
    * @param promised what the tables hold
    * @param possible what they may hold instead, when a commit was not answered
    * @param sequenceFloor a new value of the sequence is greater
+   * @param longWrite what a transaction has written that is or may be prepared
    */
-  record Promise(Contents promised, Contents possible, long sequenceFloor) {}
+  record Promise(
+      Contents promised, Contents possible, long sequenceFloor, @Nullable LongWrite longWrite) {}
 
   private final String prefix;
   private final long sequenceId;
@@ -57,6 +62,14 @@ final class Writer {
   private Contents possible;
   private long sequenceFloor;
   private int nextName;
+  private @Nullable LongRead longRead;
+  private @Nullable LongWrite longWrite;
+
+  /** The transaction of {@link #longWrite}, until it is prepared. */
+  private @Nullable Transaction open;
+
+  /** Whether that transaction is the one that writes now. */
+  private boolean isLongTurn;
 
   /**
    * The writer of this number.
@@ -70,16 +83,17 @@ final class Writer {
     this.promised = promise.promised();
     this.possible = promise.possible();
     this.sequenceFloor = promise.sequenceFloor();
+    this.longWrite = promise.longWrite();
     this.nextName = (int) Math.floorMod(seed, 1_000_000L) * 1000;
   }
 
   static Promise nothing() {
     var empty = new Contents();
-    return new Promise(empty, empty, 0);
+    return new Promise(empty, empty, 0, null);
   }
 
   Promise promise() {
-    return new Promise(promised, possible, sequenceFloor);
+    return new Promise(promised, possible, sequenceFloor, longWrite);
   }
 
   // ---------------------------------------------------------------- doing
@@ -92,7 +106,12 @@ final class Writer {
       return;
     }
     String name = anyTable();
-    switch (random.nextInt(23)) {
+    int choice = random.nextInt(29);
+    if (choice >= 11 && choice <= 15 && longWrite != null && longWrite.table().equals(name)) {
+      // A definition would wait for the table's lock.
+      choice = 0;
+    }
+    switch (choice) {
       case 0, 1 -> insertFew(tables, name);
       case 2, 3, 4 -> transact(node, name, true);
       case 5 -> transact(node, name, false);
@@ -103,11 +122,13 @@ final class Writer {
       case 12 -> rename(tables, catalog, name);
       case 13 -> truncate(tables, catalog, name);
       case 14 -> dropChunk(tables, name);
-      case 15 -> node.sealAll();
+      case 15 -> reorder(tables, catalog, name);
       case 16 -> verify(tables, catalog, prefix);
-      case 17 -> reorder(tables, catalog, name);
+      case 17 -> node.sealAll();
       case 18 -> compact(tables, name);
       case 19 -> rebuildIndexes(tables, name);
+      case 20, 21 -> readLong(tables);
+      case 22, 23, 24, 25 -> writeLong(tables, name);
       default -> sequence(tables.sequences());
     }
   }
@@ -122,9 +143,13 @@ final class Writer {
   }
 
   private void commit(Transaction transaction, Contents after) {
+    commit(() -> transaction.commit(), after);
+  }
+
+  private void commit(Runnable commit, Contents after) {
     possible = after;
     try {
-      transaction.commit();
+      commit.run();
     } catch (OrreryException e) {
       if (e.state() != SqlState.TRANSACTION_RESOLUTION_UNKNOWN) {
         possible = promised;
@@ -148,9 +173,11 @@ final class Writer {
     try {
       tables.sequences().set(sequenceId, new SequenceStore.State(sequenceFloor, true));
     } catch (OrreryException e) {
-      if (e.state() == SqlState.DISK_FULL) {
-        promised = after;
+      if (e.state() != SqlState.DISK_FULL) {
+        // A writer that went on would forget that the commit may or may not be on the disk.
+        throw OwnerErrors.outcomeUnknown(e);
       }
+      promised = after;
       throw e;
     }
     promised = after;
@@ -164,10 +191,14 @@ final class Writer {
 
   private long freeTime(Table table, int chunks) {
     long time = random.nextInt(chunks) * 1000L + random.nextInt(1000);
-    while (table.rows().containsKey(time)) {
+    while (table.rows().containsKey(time) || !mayWrite(time)) {
       time++;
     }
     return time;
+  }
+
+  private boolean mayWrite(long time) {
+    return isLongTurn ? LongWrite.owns(time) : longWrite == null || !LongWrite.owns(time);
   }
 
   private double value() {
@@ -276,7 +307,7 @@ final class Writer {
     for (int i = 0; i < count; i++) {
       Entry<Long, Double> victim = table.rows().ceilingEntry(random.nextLong(CHUNKS * 1000L));
       Name at = victim == null ? null : names.get(victim.getKey());
-      if (victim == null || at == null) {
+      if (victim == null || at == null || !mayWrite(victim.getKey())) {
         continue;
       }
       names.remove(victim.getKey());
@@ -331,7 +362,8 @@ final class Writer {
     var wanted = new TreeMap<Long, Double>();
     for (int i = 0; i < 10; i++) {
       Long known = table.rows().ceilingKey(random.nextLong(CHUNKS * 1000L));
-      wanted.put(known == null || random.nextBoolean() ? freeTime(table, CHUNKS) : known, value());
+      boolean isNew = known == null || !mayWrite(known) || random.nextBoolean();
+      wanted.put(isNew ? freeTime(table, CHUNKS) : known, value());
     }
     List<TestTables.Row> rows = new ArrayList<>();
     wanted.forEach((time, value) -> rows.add(row(time, "t", value)));
@@ -356,6 +388,86 @@ final class Writer {
           table.rows().putAll(wanted);
           commit(transaction, after);
         });
+  }
+
+  /** Opens a snapshot, or reads by the one that is open and perhaps closes it. */
+  private void readLong(TableAccess tables) {
+    if (longRead == null) {
+      longRead = new LongRead(tables, promised);
+      return;
+    }
+    longRead.verify(tables, promised);
+    if (random.nextBoolean()) {
+      longRead.close();
+      longRead = null;
+    }
+  }
+
+  /** Takes the next step of a transaction that stays open between the others. */
+  private void writeLong(TableAccess tables, String name) {
+    if (longWrite != null && open == null) {
+      endPrepared(tables, longWrite);
+      return;
+    }
+    Transaction transaction = open == null ? tables.begin(Isolation.READ_COMMITTED) : open;
+    LongWrite before = longWrite == null ? LongWrite.of(name, promised) : longWrite;
+    Contents after = before.after(promised);
+    open = null;
+    isLongTurn = true;
+    try {
+      change(tables, transaction, after, before.table(), 9, random.nextBoolean());
+      insert(transaction, after, before.table(), random.nextInt(1, 120), CHUNKS);
+      transaction.flush();
+      longWrite = LongWrite.of(before.table(), after);
+      switch (random.nextInt(8)) {
+        case 0 -> commit(transaction, after);
+        case 1 -> transaction.rollback();
+        case 2, 3, 4 -> {
+          transaction.prepare(new PreparedTransaction(prefix, transaction.number(), 0, 0, 0), 9);
+          longWrite = longWrite.asPrepared(true);
+        }
+        default -> open = transaction;
+      }
+    } finally {
+      isLongTurn = false;
+      if (open == null) {
+        transaction.close();
+      }
+    }
+  }
+
+  private void endPrepared(TableAccess tables, LongWrite write) {
+    PreparedTransaction label = findPrepared(tables, prefix);
+    if (label == null) {
+      return;
+    }
+    longWrite = write.asPrepared(false);
+    boolean isCommitted = random.nextInt(4) > 0;
+    commit(
+        () -> tables.prepared().end(label, isCommitted),
+        isCommitted ? write.after(promised) : promised);
+    longWrite = null;
+  }
+
+  /** The writer's prepared transaction. Without one, a long write that is not open has ended. */
+  private @Nullable PreparedTransaction findPrepared(TableAccess tables, String run) {
+    PreparedTransaction label = tables.prepared().find(prefix);
+    if (label != null) {
+      assertThat(longWrite).as("%s: what is prepared", run).isNotNull();
+    } else if (longWrite != null && open == null) {
+      assertThat(longWrite.isPrepared()).as("%s: a prepared transaction is lost", run).isFalse();
+      longWrite = null;
+    }
+    return label;
+  }
+
+  /** Ends what it has open on a node that stops. */
+  void leave() {
+    try (var _ = longRead;
+        var _ = open) {
+      longRead = null;
+      open = null;
+    }
   }
 
   private void create(TableAccess tables, String kind, boolean isCommitted) {
@@ -546,12 +658,17 @@ final class Writer {
     }
     promised = found;
     possible = found;
+    var _ = findPrepared(tables, run);
   }
 
   /** Writes a little of everything. */
   void goOn(LocalNode node, Catalog catalog) {
     TableAccess tables = node.tables();
     play(node, catalog);
+    leave();
+    if (longWrite != null) {
+      endPrepared(tables, longWrite);
+    }
     if (promised.tables().size() >= 2) {
       transact(node, anyTable(), true);
       upsert(tables);
