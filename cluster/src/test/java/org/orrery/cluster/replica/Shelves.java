@@ -240,8 +240,10 @@ class Shelves implements SimCluster.World, PlacedTables {
 
   /** Checks that some files have all that was acknowledged. */
   void requireAll(FileStore files) throws IOException {
+    // A last write may end meanwhile.
+    Map<Path, Shelved> acknowledged = new TreeMap<>(live);
     List<Path> names = files.list(DIRECTORY);
-    for (Map.Entry<Path, Shelved> each : live.entrySet()) {
+    for (Map.Entry<Path, Shelved> each : acknowledged.entrySet()) {
       assertThat(names).contains(each.getKey().getFileName());
       assertThat(AtomicFiles.read(files, each.getKey())).isEqualTo(each.getValue().content);
     }
