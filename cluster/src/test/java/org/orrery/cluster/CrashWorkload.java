@@ -27,32 +27,10 @@ import org.orrery.storage.chunk.seal.CompactionLimits;
  */
 final class CrashWorkload {
 
-  static final NodeOptions SMALL =
-      new NodeOptions(
-          new LocalLogOptions(32 << 10, 128 << 10, 1 << 20, 1 << 20, 10_000_000_000L, 2),
-          new SealLimits(200, 1 << 20, 600_000_000_000L),
-          new CompactionLimits(2, 4, 100_000, 1 << 30, 0),
-          1 << 30,
-          512 << 20,
-          3,
-          50_000_000L,
-          0,
-          0,
-          KeyFormatter.NONE);
+  static final NodeOptions SMALL = small(new SealLimits(200, 1 << 20, 600_000_000_000L));
 
   /** With followers, 15 rows or so for one chunk of a table without keys skip the log. */
-  static final NodeOptions BULKY =
-      new NodeOptions(
-          SMALL.log(),
-          SMALL.limits().withHotBytesMax(2 << 10),
-          SMALL.compaction(),
-          SMALL.hotBytesMax(),
-          SMALL.writeBytesMax(),
-          SMALL.openSegmentsMax(),
-          SMALL.maintenanceNanos(),
-          0,
-          0,
-          KeyFormatter.NONE);
+  static final NodeOptions BULKY = small(SMALL.limits().withHotBytesMax(2 << 10));
 
   /** Followers that get no order. */
   private static final Workshops IDLE_FOLLOWERS =
@@ -98,6 +76,21 @@ final class CrashWorkload {
     for (int number = 0; number < WRITERS; number++) {
       writers.add(new Writer(number, seed, promises.get(number)));
     }
+  }
+
+  /** A node with a short log that merges early. */
+  static NodeOptions small(SealLimits limits) {
+    return new NodeOptions(
+        new LocalLogOptions(32 << 10, 128 << 10, 1 << 20, 1 << 20, 10_000_000_000L, 2),
+        limits,
+        new CompactionLimits(2, 4, 100_000, 1 << 30, 0),
+        1 << 30,
+        512 << 20,
+        3,
+        50_000_000L,
+        0,
+        0,
+        KeyFormatter.NONE);
   }
 
   /** Lets writers go on after some errors. */
@@ -168,7 +161,7 @@ final class CrashWorkload {
       for (int round = 0; round < rounds && failure.get() == null; round++) {
         playOnce(writer, node, catalog);
         if (round % 8 == 7) {
-          rest();
+          rest(clock);
         }
       }
     } catch (OrreryException | AssertionError e) {
@@ -197,7 +190,7 @@ final class CrashWorkload {
   }
 
   /** Gives the node time to seal and to merge segments. */
-  private void rest() {
+  static void rest(Clock clock) {
     try {
       clock.sleepUntil(clock.nanos() + 4 * SMALL.maintenanceNanos());
     } catch (InterruptedException e) {
