@@ -153,6 +153,8 @@ final class CopyCsvReader extends CopyReader {
         byte[] name = scratch.toByteArray();
         boolean isNull = !wasQuoted && Arrays.equals(name, options.nullText());
         names.add(isNull ? null : new String(name, StandardCharsets.UTF_8));
+      } else if (column >= columns.size() && isExcerptCut(start, at)) {
+        return INCOMPLETE;
       } else {
         value(column, wasQuoted, start, at);
       }
@@ -233,12 +235,8 @@ final class CopyCsvReader extends CopyReader {
 
   private void value(int index, boolean wasQuoted, int rowStart, int at) {
     if (index >= columns.size()) {
-      int end = at;
-      while (end < buffer.limit() && buffer.data()[end] != '\n' && buffer.data()[end] != '\r') {
-        end++;
-      }
       throw badFormat("extra data after last expected column")
-          .withContext(contextOfLine(rowStart, end));
+          .withContext(contextOfLine(rowStart, endOfLine(at)));
     }
     CopyColumn column = columns.get(index);
     byte[] nullText = options.nullText();

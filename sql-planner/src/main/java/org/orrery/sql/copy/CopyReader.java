@@ -169,6 +169,23 @@ public abstract class CopyReader {
     return contextOf(line, buffer.data(), start, end);
   }
 
+  /** The first newline or carriage return from a place on, or the end of the bytes there are. */
+  final int endOfLine(int from) {
+    byte[] data = buffer.data();
+    int end = from;
+    while (end < buffer.limit() && data[end] != '\n' && data[end] != '\r') {
+      end++;
+    }
+    return end;
+  }
+
+  /** Whether bytes are still to come that an error at a place would show of its row. */
+  final boolean isExcerptCut(int rowStart, int at) {
+    return !buffer.isEnd()
+        && buffer.limit() - rowStart < CopyBuffer.EXCERPT_BYTES_MAX
+        && endOfLine(at) == buffer.limit();
+  }
+
   /** The error of a value with its place. */
   final OrreryException atColumn(
       OrreryException error, CopyColumn column, byte @Nullable [] value, int offset, int length) {

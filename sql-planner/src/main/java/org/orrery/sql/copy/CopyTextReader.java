@@ -119,7 +119,10 @@ final class CopyTextReader extends CopyReader {
         return next;
       }
       if (column >= width && !(width == 0 && isLineEnd && at == fieldStart)) {
-        throw lineError(badFormat("extra data after last expected column"), start, limit);
+        if (isExcerptCut(start, at)) {
+          return INCOMPLETE;
+        }
+        throw lineError(badFormat("extra data after last expected column"), start);
       }
       if (column < width) {
         value(columns.get(column), data, fieldStart, at, fieldHasEscape, isFieldAscii);
@@ -129,9 +132,7 @@ final class CopyTextReader extends CopyReader {
         contentEnd = at;
         if (column < width) {
           throw lineError(
-              badFormat("missing data for column \"" + columns.get(column).name() + "\""),
-              start,
-              limit);
+              badFormat("missing data for column \"" + columns.get(column).name() + "\""), start);
         }
         return next;
       }
@@ -167,8 +168,7 @@ final class CopyTextReader extends CopyReader {
         throw lineError(
             badFormat("literal newline found in data")
                 .withHint("Use \"\\n\" to represent newline."),
-            rowStart,
-            limit);
+            rowStart);
       }
       lineEnd = LineEnd.NEWLINE;
       return at + 1;
@@ -177,8 +177,7 @@ final class CopyTextReader extends CopyReader {
       throw lineError(
           badFormat("literal carriage return found in data")
               .withHint("Use \"\\r\" to represent carriage return."),
-          rowStart,
-          limit);
+          rowStart);
     }
     if (lineEnd == LineEnd.RETURN) {
       return at + 1;
@@ -191,21 +190,15 @@ final class CopyTextReader extends CopyReader {
       throw lineError(
           badFormat("literal carriage return found in data")
               .withHint("Use \"\\r\" to represent carriage return."),
-          rowStart,
-          limit);
+          rowStart);
     }
     lineEnd = isPair ? LineEnd.RETURN_NEWLINE : LineEnd.RETURN;
     return at + (isPair ? 2 : 1);
   }
 
   /** An error with the whole line as its context. */
-  private OrreryException lineError(OrreryException error, int start, int limit) {
-    byte[] data = buffer.data();
-    int end = start;
-    while (end < limit && data[end] != '\n' && data[end] != '\r') {
-      end++;
-    }
-    return error.withContext(contextOfLine(start, end));
+  private OrreryException lineError(OrreryException error, int start) {
+    return error.withContext(contextOfLine(start, endOfLine(start)));
   }
 
   private void value(
@@ -293,9 +286,7 @@ final class CopyTextReader extends CopyReader {
     line = 1;
     int end = position;
     while (true) {
-      while (end < buffer.limit() && buffer.data()[end] != '\n' && buffer.data()[end] != '\r') {
-        end++;
-      }
+      end = endOfLine(end);
       boolean isCut = end >= buffer.limit() - 1 && !buffer.isEnd();
       if (!isCut) {
         break;

@@ -1,10 +1,13 @@
 package org.orrery.sql.copy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import org.orrery.base.fuzz.Fuzzer;
+import org.orrery.base.error.OrreryException;
+import org.orrery.base.error.SqlState;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
@@ -14,7 +17,7 @@ import org.orrery.sql.parser.ast.UtilityStatement.Copy;
 
 /**
  * Reads bytes as the data of a COPY FROM; the first byte says in which format, the second in pieces
- * of which size they arrive.
+ * of which size they arrive. The pieces make no difference to the outcome.
  */
 public final class CopyFuzz {
 
@@ -36,7 +39,7 @@ public final class CopyFuzz {
 
   private CopyFuzz() {}
 
-  public static void fuzzerTestOneInput(byte[] input) throws Exception {
+  public static void fuzzerTestOneInput(byte[] input) {
     if (input.length < 2) {
       return;
     }
@@ -46,7 +49,12 @@ public final class CopyFuzz {
                 .getFirst()
                 .statement();
     CopyOptions options = CopyOptions.read(copy.options(), true);
-    int pieceBytes = 1 + (input[1] & 0xff);
+    assertThat(outcome(input, 1 + (input[1] & 0xff), options))
+        .isEqualTo(outcome(input, input.length, options));
+  }
+
+  /** The texts of the rows, or the error. */
+  private static List<String> outcome(byte[] input, int pieceBytes, CopyOptions options) {
     List<CopyColumn> columns = new ArrayList<>();
     for (SqlType type : TYPES) {
       columns.add(new CopyColumn("c" + columns.size(), type, -1, FormatSettings.DEFAULT));
@@ -57,12 +65,20 @@ public final class CopyFuzz {
     }
     Iterator<byte[]> next = pieces.iterator();
     CopyInput data = () -> next.hasNext() ? next.next() : null;
-    Fuzzer.attempt(
-        () -> {
-          CopyReader reader = CopyReader.of("t", columns, data, options);
-          while (reader.read()) {
-            reader.contextOfRow(0);
-          }
-        });
+    List<String> rows = new ArrayList<>();
+    try {
+      CopyReader reader = CopyReader.of("t", columns, data, options);
+      while (reader.read()) {
+        for (int row = 0; row < reader.rowCount; row++) {
+          rows.add(reader.contextOfRow(row));
+        }
+      }
+      return rows;
+    } catch (OrreryException e) {
+      if (e.state() == SqlState.INTERNAL_ERROR) {
+        throw e;
+      }
+      return List.of(e.code() + " " + e.message() + " " + e.context());
+    }
   }
 }

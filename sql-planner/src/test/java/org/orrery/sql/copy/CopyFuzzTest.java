@@ -9,14 +9,16 @@ import org.orrery.base.fuzz.Fuzzer;
 
 class CopyFuzzTest {
 
-  /** Data in the formats of {@link CopyFuzz}. */
+  /** Data in the formats of {@link CopyFuzz}, in turn. */
   private static final List<String> TEXTS =
       List.of(
           "1\ta b\\n\t2024-01-01 00:00:00+00\t1.5\t\\\\xab\n\\N\t\\N\t\\N\t\\N\t\\N\n\\.\n",
           "1,\"a, \"\"b\"\"\",2024-01-01,1.5,\\xab\r\n2,,,,\n",
           "PGCOPY\n\u00ff\r\n\0\0\0\0\0\0\0\0\0\0\5\0\0\0\4\0\0\0\1",
           "c0,c1,c2,c3,c4\n1,'a!'b',x,2,x\n",
-          "c0|c1|c2|c3|c4\n1|a||2|\n");
+          "c0|c1|c2|c3|c4\n1|a||2|\n",
+          "1\ta\tepoch\t2\tb\textra\tand the rest of a line that its error shows\n",
+          "1,a,epoch,2,b,extra,and the rest of a line that its error shows\n");
 
   @Test
   void badCopyDataIsRefusedAndNothingElseHappens() {
