@@ -148,7 +148,7 @@ final class AclItemCodec implements TypeCodec {
       if ((item.privileges() >> i & 1) != 0) {
         sink.writeByte(AclItem.LETTERS.charAt(i));
       }
-      if ((item.options() >> i & 1) != 0) {
+      if (((item.options() & item.privileges()) >> i & 1) != 0) {
         sink.writeByte('*');
       }
     }

@@ -3,6 +3,7 @@ package org.orrery.data.type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -11,6 +12,7 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.time.TimetzCodec;
 
 /**
  * A row value taken apart. In memory it is PostgreSQL's binary form: int32 number of fields; per
@@ -196,8 +198,9 @@ public record RecordValue(
 
   /** Reads a value that another one holds. A text, JSON or record in memory needs no parsing. */
   static void readStored(SqlType type, byte[] bytes, int at, int size, Vector target, int row) {
-    if (type == BuiltinTypes.CIDR_ARRAY) {
-      ArrayValue.read(BuiltinTypes.CIDR, bytes, at, size).store((BytesVector) target, row);
+    if (type == BuiltinTypes.CIDR_ARRAY || type == BuiltinTypes.TIMETZ_ARRAY) {
+      ArrayValue.read(Objects.requireNonNull(type.element()), bytes, at, size)
+          .store((BytesVector) target, row);
       return;
     }
     if (type != BuiltinTypes.TEXT
@@ -214,6 +217,9 @@ public record RecordValue(
 
   /** What reads a stored value of a type. Earlier builds stored a binary cidr with host bits. */
   static TypeCodec storedCodec(SqlType type) {
+    if (type == BuiltinTypes.TIMETZ) {
+      return TimetzCodec.STORED;
+    }
     return (type == BuiltinTypes.CIDR ? BuiltinTypes.INET : type).codec();
   }
 

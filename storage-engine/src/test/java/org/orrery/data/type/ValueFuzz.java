@@ -3,11 +3,13 @@ package org.orrery.data.type;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.orrery.base.fuzz.Fuzzer;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
@@ -19,11 +21,14 @@ import org.orrery.data.form.FormatSettings;
  */
 public final class ValueFuzz {
 
-  private static final List<SqlType> TYPES =
+  static final List<SqlType> TYPES =
       BuiltinTypes.all().stream().filter(type -> type.variety() != SqlType.Variety.PSEUDO).toList();
 
   /** Types whose binary form begins with its version. */
   private static final Set<SqlType> VERSIONED = Set.of(BuiltinTypes.JSONB, BuiltinTypes.JSONPATH);
+
+  /** Of 16 hours or more. */
+  private static final Pattern FAR_OFFSET = Pattern.compile("[+-](1[6-9]|[2-9]\\d|\\d{3})");
 
   private ValueFuzz() {}
 
@@ -35,12 +40,13 @@ public final class ValueFuzz {
     byte[] bytes = Arrays.copyOfRange(input, 2, input.length);
     boolean isText = (input[1] & 1) == 0;
     if (isText
-        ? !isUtf8(bytes)
+        ? !isText(bytes)
         : VERSIONED.contains(type) && (bytes.length == 0 || bytes[0] != 1)) {
       // As PostgreSQL's, the error of another version is an internal one.
       return;
     }
     Vector value = Vector.allocate(type.kind(), 1);
+    var isRead = new AtomicBoolean();
     Fuzzer.attempt(
         () -> {
           if (isText) {
@@ -48,8 +54,25 @@ public final class ValueFuzz {
           } else {
             type.codec().parseBinary(bytes, 0, bytes.length, -1, value, 0);
           }
-          checkForms(type, value);
+          isRead.set(true);
         });
+    if (!isRead.get() || isLossy(type, new String(text(type, value), UTF_8))) {
+      return;
+    }
+    if (isText) {
+      checkForms(type, value);
+    } else {
+      // A binary form can hold what no text may, such as a role that does not exist.
+      Fuzzer.attempt(() -> checkForms(type, value));
+    }
+  }
+
+  /** Texts that PostgreSQL writes too, and does not read as they were. */
+  private static boolean isLossy(SqlType type, String text) {
+    SqlType scalar = Objects.requireNonNullElse(type.element(), type);
+    return scalar == BuiltinTypes.TIMETZ
+        ? FAR_OFFSET.matcher(text).find()
+        : scalar == BuiltinTypes.XML && text.contains("\n");
   }
 
   private static void checkForms(SqlType type, Vector value) {
@@ -82,10 +105,10 @@ public final class ValueFuzz {
     return Arrays.copyOf(sink.array(), sink.length());
   }
 
-  private static boolean isUtf8(byte[] bytes) {
+  /** The server lets no other text reach a type. */
+  private static boolean isText(byte[] bytes) {
     try {
-      CharBuffer _ = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      return true;
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).chars().noneMatch(c -> c == 0);
     } catch (CharacterCodingException e) {
       return false;
     }

@@ -30,7 +30,7 @@ class ValueFuzzTest {
   @Test
   void whatATypeReadsComesBackAndWhatItRefusesHasAState() {
     List<byte[]> seeds = new ArrayList<>();
-    for (int type = 0; type < 60; type++) {
+    for (int type = 0; type < ValueFuzz.TYPES.size(); type++) {
       byte[] text = TEXTS.get(type % TEXTS.size()).getBytes(UTF_8);
       byte[] seed = new byte[text.length + 2];
       seed[0] = (byte) type;

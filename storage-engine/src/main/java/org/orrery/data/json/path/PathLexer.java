@@ -206,7 +206,7 @@ final class PathLexer {
       case 'r' -> target.append('\r');
       case 't' -> target.append('\t');
       case 'v' -> target.append('\u000b');
-      case 'x' -> target.appendCodePoint(hexadecimal(2, "invalid hexadecimal character sequence"));
+      case 'x' -> append(hexadecimal(2, "invalid hexadecimal character sequence"), target);
       case 'u' -> unicode(target);
       default -> target.append(escaped);
     }
@@ -225,6 +225,10 @@ final class PathLexer {
     } else {
       codePoint = hexadecimal(4, "invalid Unicode escape sequence");
     }
+    append(codePoint, target);
+  }
+
+  private void append(int codePoint, StringBuilder target) {
     if (codePoint == 0) {
       throw OrreryException.of(
               SqlState.UNTRANSLATABLE_CHARACTER, "unsupported Unicode escape sequence")
