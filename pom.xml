@@ -621,6 +621,7 @@
         </property>
       </activation>
       <properties>
+        <test.seconds>5400</test.seconds>
         <test.omitted/>
         <it.follower>${it.follower.short},ApplicationsIT,BadInputIT,ChunkRelationsIT,ColumnstoreIT,CommandRightsIT,DimensionsIT,DumpIT,ExplainIT,GrafanaIT,JobsIT,JoinPlansIT,NumbersIT,SequencesIT,TransactionsIT</it.follower>
       </properties>
