@@ -21,6 +21,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.Typmods;
 import org.orrery.data.number.FloatText;
+import org.orrery.data.system.AclItem;
 
 class BinaryFormTest {
 
@@ -111,6 +112,27 @@ class BinaryFormTest {
   void sixBytesAreWidenedToAMacaddr8() {
     assertThat(toText(BuiltinTypes.MACADDR8, HexFormat.of().parseHex("f1f2f3f4f5f6")))
         .isEqualTo("f1:f2:f3:ff:fe:f4:f5:f6");
+  }
+
+  @Test
+  void anArrayHoldsATimeWithAFarOffsetThatNoClientMaySend() {
+    SqlType type = BuiltinTypes.TIMETZ_ARRAY;
+    byte[] times = toBinary(type, "{\"05:00 UTC+30\"}");
+    var field = new BytesVector(1);
+    var text = new ByteSink(8);
+
+    RecordValue.readStored(type, times, 0, times.length, field, 0);
+    type.codec().formatText(field, 0, SETTINGS, text);
+
+    assertThat(text.toString()).isEqualTo("{05:00:00-30}");
+    assertThatThrownBy(() -> toText(type, times)).hasMessage("time zone displacement out of range");
+  }
+
+  @Test
+  void aGrantOptionIsShownOnlyWithItsPrivilege() {
+    byte[] item = new AclItem(0, 10, 0b01, 0b11).bytes();
+
+    assertThat(toText(BuiltinTypes.ACLITEM, item)).isEqualTo("=a*/10");
   }
 
   private static SqlType rowOf(SqlType field) {

@@ -1,8 +1,11 @@
 package org.orrery.data.json.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.fuzz.Draws;
 import org.orrery.data.json.JsonValue;
@@ -74,6 +77,13 @@ class JsonPathTest {
           JsonPath path = JsonPath.parse(text);
           assertThat(JsonPath.parse(path.toString())).as(text).isEqualTo(path);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"\\x00\"", "$.a\\x00", "\"\\u{0}\""})
+  void aPathHasNoZeroCharacter(String path) {
+    assertThatThrownBy(() -> JsonPath.parse(path))
+        .hasMessage("unsupported Unicode escape sequence");
   }
 
   @Test
