@@ -30,6 +30,15 @@ public interface TypeCodec {
   /** Parses a value's binary form. */
   void parseBinary(byte[] bytes, int offset, int length, int typmod, Vector target, int row);
 
+  /**
+   * Reads a value that an array, a range or a row holds. That is its binary form, but it was
+   * checked when it came, perhaps by an earlier version that took more than {@link #parseBinary}
+   * does.
+   */
+  default void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    parseBinary(bytes, offset, length, Typmods.NONE, target, row);
+  }
+
   /** Appends a value's binary form. */
   void formatBinary(Vector source, int row, ByteSink sink);
 }

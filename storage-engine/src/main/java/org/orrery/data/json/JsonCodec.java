@@ -35,6 +35,11 @@ public final class JsonCodec implements TypeCodec {
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
     CharacterTypes.checkUtf8(bytes, offset, length);
     JsonParser.validate(ByteArrays.string(bytes, offset, length));
+    readStored(bytes, offset, length, target, row);
+  }
+
+  @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
     target.setNotNull(row);
     ((BytesVector) target).setBytes(row, bytes, offset, length);
   }

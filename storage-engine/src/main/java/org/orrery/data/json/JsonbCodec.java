@@ -54,6 +54,12 @@ public final class JsonbCodec implements TypeCodec {
   }
 
   @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, bytes, offset + 1, length - 1);
+  }
+
+  @Override
   public void formatBinary(Vector source, int row, ByteSink sink) {
     sink.writeByte(VERSION);
     formatText(source, row, FormatSettings.DEFAULT, sink);

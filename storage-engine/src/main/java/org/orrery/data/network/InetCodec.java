@@ -67,6 +67,22 @@ public final class InetCodec implements TypeCodec {
   @Override
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
+    InetValue value = read(bytes, offset, length);
+    if (hasStrayBits(value)) {
+      throw OrreryException.of(
+              SqlState.INVALID_BINARY_REPRESENTATION, "invalid external \"cidr\" value")
+          .withDetail("Value has bits set to right of mask.");
+    }
+    value.store(target, row);
+  }
+
+  /** Earlier builds stored a binary cidr with host bits. */
+  @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    read(bytes, offset, length).store(target, row);
+  }
+
+  private InetValue read(byte[] bytes, int offset, int length) {
     @Nullable String problem = null;
     int size = length < 4 ? -1 : bytes[offset + 3];
     if (length < 4 || length != 4 + size) {
@@ -85,13 +101,7 @@ public final class InetCodec implements TypeCodec {
       throw OrreryException.of(
           SqlState.INVALID_BINARY_REPRESENTATION, "%s", problem.replace("%s", typeName()));
     }
-    var value = new InetValue(bits, Arrays.copyOfRange(bytes, offset + 4, offset + length));
-    if (hasStrayBits(value)) {
-      throw OrreryException.of(
-              SqlState.INVALID_BINARY_REPRESENTATION, "invalid external \"cidr\" value")
-          .withDetail("Value has bits set to right of mask.");
-    }
-    value.store(target, row);
+    return new InetValue(bits, Arrays.copyOfRange(bytes, offset + 4, offset + length));
   }
 
   @Override

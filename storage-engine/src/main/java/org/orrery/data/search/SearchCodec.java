@@ -23,6 +23,12 @@ public enum SearchCodec implements TypeCodec {
     @Override
     public void parseBinary(
         byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
+      TsVector.read(bytes, offset, length).checkSent();
+      readStored(bytes, offset, length, target, row);
+    }
+
+    @Override
+    public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
       target.setNotNull(row);
       TsVectors.normalized(TsVector.read(bytes, offset, length)).store((BytesVector) target, row);
     }
@@ -41,8 +47,12 @@ public enum SearchCodec implements TypeCodec {
     @Override
     public void parseBinary(
         byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
-      // Takes the value apart only to check it.
-      var _ = format(bytes, offset, length);
+      TsQuery.checkSent(bytes, offset, length);
+      readStored(bytes, offset, length, target, row);
+    }
+
+    @Override
+    public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
       target.setNotNull(row);
       ((BytesVector) target).setBytes(row, bytes, offset, length);
     }

@@ -8,6 +8,7 @@ import org.orrery.base.error.Notice;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
+import org.orrery.data.text.CharacterTypes;
 
 /**
  * The type {@code tsquery}: words joined by operators. In memory and on the wire: int32 number of
@@ -187,7 +188,15 @@ public record TsQuery(@Nullable Node root) {
 
   /** Reads the form in memory. */
   public static TsQuery read(byte[] bytes, int offset, int length) {
-    var reader = new Reader(bytes, offset, offset + length);
+    return read(new Reader(bytes, offset, offset + length, false));
+  }
+
+  /** Refuses what a client has sent if its text could not be read again. */
+  static void checkSent(byte[] bytes, int offset, int length) {
+    var _ = read(new Reader(bytes, offset, offset + length, true));
+  }
+
+  private static TsQuery read(Reader reader) {
     int size = 0;
     for (int i = 0; i < 4; i++) {
       size = size << 8 | reader.next();
@@ -200,16 +209,22 @@ public record TsQuery(@Nullable Node root) {
   }
 
   private static OrreryException malformed() {
-    return OrreryException.of(SqlState.INVALID_BINARY_REPRESENTATION, "invalid size of tsquery");
+    return invalid("invalid size of tsquery");
+  }
+
+  private static OrreryException invalid(String message) {
+    return OrreryException.of(SqlState.INVALID_BINARY_REPRESENTATION, "%s", message);
   }
 
   private static final class Reader {
 
     private final byte[] bytes;
     private final int end;
+    private final boolean isSent;
     private int at;
 
-    Reader(byte[] bytes, int start, int end) {
+    Reader(byte[] bytes, int start, int end, boolean isSent) {
+      this.isSent = isSent;
       this.bytes = bytes;
       this.at = start;
       this.end = end;
@@ -229,13 +244,18 @@ public record TsQuery(@Nullable Node root) {
       if (next() == VALUE) {
         int weights = next();
         if (weights > ALL_WEIGHTS) {
-          throw OrreryException.of(
-              SqlState.INVALID_BINARY_REPRESENTATION, "invalid tsquery: invalid weight bitmap");
+          throw invalid("invalid tsquery: invalid weight bitmap");
         }
         boolean isPrefix = next() != 0;
         int start = at;
         while (next() != 0) {
           // The word ends at a zero byte.
+        }
+        if (isSent) {
+          CharacterTypes.checkUtf8(bytes, start, at - start - 1);
+          if (at - start == 1) {
+            throw invalid("invalid tsquery: empty operand");
+          }
         }
         var word = new String(bytes, start, at - start - 1, StandardCharsets.UTF_8);
         return new Word(word, weights, isPrefix);
@@ -246,6 +266,9 @@ public record TsQuery(@Nullable Node root) {
       }
       Operator operator = Operator.of(code);
       int distance = operator == Operator.PHRASE ? next() << 8 | next() : 0;
+      if (isSent && distance > Lexeme.POSITION_MAX + 1) {
+        throw invalid("invalid tsquery: distance out of range");
+      }
       Node right = node(depth + 1);
       return new Binary(operator, node(depth + 1), right, distance);
     }

@@ -151,7 +151,11 @@ public final class TsVector {
   }
 
   private static OrreryException malformed() {
-    return OrreryException.of(SqlState.INVALID_BINARY_REPRESENTATION, "invalid size of tsvector");
+    return invalid("invalid size of tsvector");
+  }
+
+  private static OrreryException invalid(String message) {
+    return OrreryException.of(SqlState.INVALID_BINARY_REPRESENTATION, "%s", message);
   }
 
   /** The number of different words. */
@@ -230,9 +234,19 @@ public final class TsVector {
         && Arrays.equals(bytes, start, start + text.length, text, 0, text.length);
   }
 
-  /** {@code 22021} unless a word is UTF-8. */
-  void checkWord(int word) {
-    CharacterTypes.checkUtf8(bytes, start(word), wordBytes(word));
+  /** Refuses what a client has sent if its text could not be read again. */
+  void checkSent() {
+    for (int word = 0; word < size(); word++) {
+      CharacterTypes.checkUtf8(bytes, start(word), wordBytes(word));
+      if (wordBytes(word) == 0) {
+        throw invalid("invalid tsvector: empty lexeme");
+      }
+      for (int place = 0; place < placeCount(word); place++) {
+        if (position(word, place) == 0) {
+          throw invalid("invalid tsvector: position 0");
+        }
+      }
+    }
   }
 
   /** Appends a word's UTF-8. */

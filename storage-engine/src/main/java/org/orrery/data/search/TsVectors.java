@@ -99,7 +99,6 @@ public final class TsVectors {
   static TsVector normalized(TsVector received) {
     var builder = new TsVector.Builder();
     for (int word = 0; word < received.size(); word++) {
-      received.checkWord(word);
       Lexeme lexeme = received.lexeme(word);
       builder.add(lexeme.word(), lexeme.positions());
     }

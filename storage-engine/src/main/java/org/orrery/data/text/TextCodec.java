@@ -71,6 +71,11 @@ public final class TextCodec implements TypeCodec {
   }
 
   @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    store(bytes, offset, length, Typmods.NONE, (BytesVector) target, row);
+  }
+
+  @Override
   public void formatBinary(Vector source, int row, ByteSink sink) {
     ((BytesVector) source).writeTo(row, sink);
   }

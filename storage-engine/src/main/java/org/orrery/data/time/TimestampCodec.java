@@ -51,10 +51,10 @@ public final class TimestampCodec implements TypeCodec {
       case INFINITY -> Dates.INFINITY;
       case NEGATIVE_INFINITY -> Dates.NEGATIVE_INFINITY;
       case NONE -> {
-        // A zone may bring the day before the first one into range.
-        if (!Dates.isTimestampDay(fields.days + (isZoned ? 1 : 0))) {
+        if (!mayBeInRange(fields)) {
           throw outOfRange(text);
         }
+        // May overflow on the last day, until the offset is taken off.
         long micros = fields.localMicros();
         if (isZoned) {
           micros -= fields.resolveOffset(settings.timeZone()) * Dates.MICROS_PER_SECOND;
@@ -65,6 +65,13 @@ public final class TimestampCodec implements TypeCodec {
         yield micros;
       }
     };
+  }
+
+  /** A zone may bring a time before the first one into range, and an offset one after the last. */
+  private boolean mayBeInRange(DatetimeFields fields) {
+    return Dates.isTimestampDay(fields.days + (isZoned ? 1 : 0))
+        || (Dates.isTimestampDay(fields.days)
+            && (fields.offsetSeconds != null || fields.localMicros() > 0));
   }
 
   private static OrreryException outOfRange(String text) {

@@ -17,22 +17,9 @@ import org.orrery.data.form.TypeErrors;
  */
 public final class TimetzCodec implements TypeCodec {
 
-  /** Also reads the offsets of 16 hours and more, which a zone like {@code UTC+30} gives. */
-  public static final TimetzCodec STORED = new TimetzCodec(Integer.MAX_VALUE);
-
   private static final String NAME = "time with time zone";
   private static final int BYTES = 12;
   private static final int OFFSET_SECONDS_MAX = 16 * 3600;
-
-  private final int offsetSecondsMax;
-
-  public TimetzCodec() {
-    this(OFFSET_SECONDS_MAX);
-  }
-
-  private TimetzCodec(int offsetSecondsMax) {
-    this.offsetSecondsMax = offsetSecondsMax;
-  }
 
   @Override
   public void parseText(
@@ -82,11 +69,19 @@ public final class TimetzCodec implements TypeCodec {
     if (micros < 0 || micros > Dates.MICROS_PER_DAY) {
       throw TypeErrors.outOfRange("time");
     }
-    if (west <= -offsetSecondsMax || west >= offsetSecondsMax) {
+    if (west <= -OFFSET_SECONDS_MAX || west >= OFFSET_SECONDS_MAX) {
       throw OrreryException.of(
           SqlState.INVALID_TIME_ZONE_DISPLACEMENT_VALUE, "time zone displacement out of range");
     }
     store(TimePrecision.round(micros, typmod), west, target, row);
+  }
+
+  /** Also reads the offsets of 16 hours and more, which a zone like {@code UTC+30} gives. */
+  @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    TypeErrors.checkLength(length, BYTES);
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, bytes, offset, length);
   }
 
   @Override

@@ -122,7 +122,7 @@ final class AclItemCodec implements TypeCodec {
     if (oid == 0) {
       oid = settings.names().oidOf(BuiltinTypes.REGROLE, name);
     }
-    if (oid == 0 && name.matches("[0-9]{1,9}")) {
+    if (oid == 0 && name.matches("[0-9]{1,10}") && Long.parseLong(name) >>> Integer.SIZE == 0) {
       oid = Long.parseLong(name);
     }
     if (oid == 0) {

@@ -7,6 +7,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
+import org.orrery.data.form.Typmods;
 
 /** Arrays of any element type; see {@link ArrayValue} for the form in memory. */
 final class ArrayCodec implements TypeCodec {
@@ -128,6 +129,17 @@ final class ArrayCodec implements TypeCodec {
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
     ArrayValue.readSent(elementType, bytes, offset, length, typmod)
         .store((BytesVector) target, row);
+  }
+
+  /** Only an array of a user's type is held in another form than it has in memory. */
+  @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    if (elementType.isDefined()) {
+      parseBinary(bytes, offset, length, Typmods.NONE, target, row);
+    } else {
+      target.setNotNull(row);
+      ((BytesVector) target).setBytes(row, bytes, offset, length);
+    }
   }
 
   @Override

@@ -72,7 +72,7 @@ public final class ArrayElementReader {
       target.setNull(row);
       return at + 4;
     }
-    RecordValue.readStored(stored, bytes, at + 4, size, target, row);
+    stored.codec().readStored(bytes, at + 4, size, target, row);
     return at + 4 + size;
   }
 

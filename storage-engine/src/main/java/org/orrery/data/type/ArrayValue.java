@@ -138,7 +138,7 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
         if (isSent) {
           elementType.codec().parseBinary(bytes, at, size, typmod, elements, i);
         } else {
-          RecordValue.readStored(elementType, bytes, at, size, elements, i);
+          elementType.codec().readStored(bytes, at, size, elements, i);
         }
         at += size;
       }

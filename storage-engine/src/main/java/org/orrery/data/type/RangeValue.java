@@ -9,7 +9,6 @@ import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
-import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
 
@@ -162,8 +161,11 @@ public record RangeValue(boolean isEmpty, RangeBound lower, RangeBound upper)
         throw TypeErrors.insufficientData();
       }
       Vector value = Vector.allocate(subtype.kind(), 1);
-      TypeCodec codec = isSent ? subtype.codec() : RecordValue.storedCodec(subtype);
-      codec.parseBinary(bytes, at, size, Typmods.NONE, value, 0);
+      if (isSent) {
+        subtype.codec().parseBinary(bytes, at, size, Typmods.NONE, value, 0);
+      } else {
+        subtype.codec().readStored(bytes, at, size, value, 0);
+      }
       at += size;
       boolean isInclusive = (flags & (isLower ? LOWER_INCLUSIVE : UPPER_INCLUSIVE)) != 0;
       bounds[i] = new RangeBound(value.get(0), isInclusive, isLower, subtype);

@@ -84,6 +84,12 @@ final class RecordCodec implements TypeCodec {
   }
 
   @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, bytes, offset, length);
+  }
+
+  @Override
   public void formatBinary(Vector source, int row, ByteSink sink) {
     RecordValue.read((BytesVector) source, row).writeSent(sink);
   }

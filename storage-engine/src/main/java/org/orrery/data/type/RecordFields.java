@@ -106,7 +106,7 @@ public final class RecordFields {
     }
     SqlType recorded = RecordValue.typeOfField(bytes, start);
     Vector value = (recorded == BuiltinTypes.RECORD ? NEW_VECTORS : room).of(recorded.kind());
-    RecordValue.readStored(recorded, bytes, from, size, value, 0);
+    recorded.codec().readStored(bytes, from, size, value, 0);
     return RecordValue.converted(recorded, type, value, 0);
   }
 

@@ -3,16 +3,13 @@ package org.orrery.data.type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
-import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
 import org.orrery.data.form.Typmods;
-import org.orrery.data.time.TimetzCodec;
 
 /**
  * A row value taken apart. In memory it is PostgreSQL's binary form: int32 number of fields; per
@@ -114,7 +111,7 @@ public record RecordValue(
     if (isSent) {
       type.codec().parseBinary(bytes, at + FIELD_HEADER_BYTES, size, Typmods.NONE, value, 0);
     } else {
-      readStored(type, bytes, at + FIELD_HEADER_BYTES, size, value, 0);
+      type.codec().readStored(bytes, at + FIELD_HEADER_BYTES, size, value, 0);
     }
     return value;
   }
@@ -194,33 +191,6 @@ public record RecordValue(
       currentNames.add(attribute.name());
     }
     return new RecordValue(currentTypes, currentNames, current, List.of());
-  }
-
-  /** Reads a value that another one holds. A text, JSON or record in memory needs no parsing. */
-  static void readStored(SqlType type, byte[] bytes, int at, int size, Vector target, int row) {
-    if (type == BuiltinTypes.CIDR_ARRAY || type == BuiltinTypes.TIMETZ_ARRAY) {
-      ArrayValue.read(Objects.requireNonNull(type.element()), bytes, at, size)
-          .store((BytesVector) target, row);
-      return;
-    }
-    if (type != BuiltinTypes.TEXT
-        && type != BuiltinTypes.JSON
-        && type != BuiltinTypes.JSONB
-        && type != BuiltinTypes.RECORD) {
-      storedCodec(type).parseBinary(bytes, at, size, Typmods.NONE, target, row);
-      return;
-    }
-    int versionBytes = type == BuiltinTypes.JSONB ? 1 : 0;
-    target.setNotNull(row);
-    ((BytesVector) target).setBytes(row, bytes, at + versionBytes, size - versionBytes);
-  }
-
-  /** What reads a stored value of a type. Earlier builds stored a binary cidr with host bits. */
-  static TypeCodec storedCodec(SqlType type) {
-    if (type == BuiltinTypes.TIMETZ) {
-      return TimetzCodec.STORED;
-    }
-    return (type == BuiltinTypes.CIDR ? BuiltinTypes.INET : type).codec();
   }
 
   /** Appends a value as other values hold it: records with the names of their fields. */

@@ -3,7 +3,6 @@ package org.orrery.data.type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -18,6 +17,8 @@ import org.orrery.data.Vector;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.TypeErrors;
+import org.orrery.data.text.CharacterTypes;
+import org.orrery.data.time.Dates;
 
 /**
  * Summaries of the {@code timescaledb_toolkit} extension: named values, then any number of items of
@@ -196,8 +197,7 @@ final class SummaryCodec implements TypeCodec {
     if (!isWhole(ByteBuffer.wrap(bytes, offset, length))) {
       throw TypeErrors.invalidSyntax(type, "(binary)");
     }
-    target.setNotNull(row);
-    target.set(row, Arrays.copyOfRange(bytes, offset, offset + length));
+    readStored(bytes, offset, length, target, row);
   }
 
   private boolean isWhole(ByteBuffer values) {
@@ -208,20 +208,38 @@ final class SummaryCodec implements TypeCodec {
     return isWhole && !values.hasRemaining();
   }
 
-  /** Goes on behind a value; whether it is there. */
+  /** Checks a value and goes on behind it; whether it is there. */
   private static boolean skip(Kind kind, ByteBuffer values) {
     if (values.remaining() < Long.BYTES) {
       return false;
     }
     long bits = values.getLong();
+    if (kind == Kind.TIME) {
+      checkTime(bits);
+    }
     if (kind != Kind.TEXT) {
       return true;
     }
     if (bits < 0 || bits > values.remaining()) {
       return false;
     }
-    values.position(values.position() + (int) bits);
+    var text = new byte[(int) bits];
+    values.get(text);
+    CharacterTypes.checkUtf8(text, 0, text.length);
     return true;
+  }
+
+  /** Refuses a time whose text could not be read again. */
+  static void checkTime(long micros) {
+    if (Dates.isFinite(micros) && micros < Dates.MICROS_MIN) {
+      throw TypeErrors.outOfRange("timestamp");
+    }
+  }
+
+  @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, bytes, offset, length);
   }
 
   @Override

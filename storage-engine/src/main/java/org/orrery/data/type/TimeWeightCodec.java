@@ -103,8 +103,16 @@ final class TimeWeightCodec implements TypeCodec {
   @Override
   public void parseBinary(
       byte[] bytes, int offset, int length, int typmod, Vector target, int row) {
+    TimeWeight value = TimeWeight.decode(bytes, offset, length);
+    SummaryCodec.checkTime(value.firstTime());
+    SummaryCodec.checkTime(value.lastTime());
+    readStored(bytes, offset, length, target, row);
+  }
+
+  @Override
+  public void readStored(byte[] bytes, int offset, int length, Vector target, int row) {
     target.setNotNull(row);
-    target.set(row, TimeWeight.decode(bytes, offset, length).encode());
+    ((BytesVector) target).setBytes(row, bytes, offset, length);
   }
 
   @Override

@@ -121,11 +121,47 @@ class BinaryFormTest {
     var field = new BytesVector(1);
     var text = new ByteSink(8);
 
-    RecordValue.readStored(type, times, 0, times.length, field, 0);
+    type.codec().readStored(times, 0, times.length, field, 0);
     type.codec().formatText(field, 0, SETTINGS, text);
 
     assertThat(text.toString()).isEqualTo("{05:00:00-30}");
     assertThatThrownBy(() -> toText(type, times)).hasMessage("time zone displacement out of range");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tsvector, 00000001000000, 22P03",
+    "tsvector, 00000001610000010000, 22P03",
+    "tsquery, 0000000101000000, 22P03",
+    "tsquery, 00000001010000ff00, 22021",
+    "tsquery, 000000030204400101000061000100006200, 22P03",
+    "cidr, 021801040a000001, 22P03",
+    "mintimes, 00000000000000018100000000000000, 22008",
+    "minbyints, 000000000000000100000000000000010000000000000001ff, 22021",
+  })
+  void aValueWhoseTextIsRefusedMayNotBeSentButStaysReadable(String name, String hex, String state) {
+    SqlType type = Objects.requireNonNull(BuiltinTypes.byName(name));
+    byte[] bytes = HexFormat.of().parseHex(hex);
+    var stored = new BytesVector(1);
+
+    type.codec().readStored(bytes, 0, bytes.length, stored, 0);
+
+    assertThat(stored.getBytes(0)).isNotEmpty();
+    assertThatThrownBy(() -> toText(type, bytes))
+        .isInstanceOfSatisfying(
+            OrreryException.class, e -> assertThat(e.state().code()).isEqualTo(state));
+  }
+
+  @Test
+  void theLastTimesAreReadInEveryZone() {
+    SqlType type = BuiltinTypes.TIMESTAMPTZ;
+
+    assertThat(toText(type, toBinary(type, "294247-01-10 13:00:54.775806+09")))
+        .isEqualTo("294247-01-10 04:00:54.775806+00");
+    assertThat(toText(type, toBinary(type, "294247-01-10 02:00")))
+        .isEqualTo("294247-01-10 02:00:00+00");
+    assertThatThrownBy(() -> toBinary(type, "294247-01-10 13:00:55+09"))
+        .hasMessageStartingWith("timestamp out of range");
   }
 
   @Test

@@ -7,9 +7,9 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import org.orrery.base.error.OrreryException;
 import org.orrery.base.fuzz.Fuzzer;
 import org.orrery.data.ByteSink;
 import org.orrery.data.Vector;
@@ -24,8 +24,7 @@ public final class ValueFuzz {
   static final List<SqlType> TYPES =
       BuiltinTypes.all().stream().filter(type -> type.variety() != SqlType.Variety.PSEUDO).toList();
 
-  /** Types whose binary form begins with its version. */
-  private static final Set<SqlType> VERSIONED = Set.of(BuiltinTypes.JSONB, BuiltinTypes.JSONPATH);
+  private static final Pattern OTHER_VERSION = Pattern.compile("unsupported json\\w+ version");
 
   /** Of 16 hours or more. */
   private static final Pattern FAR_OFFSET = Pattern.compile("[+-](1[6-9]|[2-9]\\d|\\d{3})");
@@ -39,51 +38,51 @@ public final class ValueFuzz {
     SqlType type = TYPES.get((input[0] & 0xff) % TYPES.size());
     byte[] bytes = Arrays.copyOfRange(input, 2, input.length);
     boolean isText = (input[1] & 1) == 0;
-    if (isText
-        ? !isText(bytes)
-        : VERSIONED.contains(type) && (bytes.length == 0 || bytes[0] != 1)) {
-      // As PostgreSQL's, the error of another version is an internal one.
+    if (isText && !isText(bytes)) {
       return;
     }
-    Vector value = Vector.allocate(type.kind(), 1);
-    var isRead = new AtomicBoolean();
-    Fuzzer.attempt(
-        () -> {
-          if (isText) {
-            parse(type, bytes, value);
-          } else {
-            type.codec().parseBinary(bytes, 0, bytes.length, -1, value, 0);
-          }
-          isRead.set(true);
-        });
-    if (!isRead.get() || isLossy(type, new String(text(type, value), UTF_8))) {
-      return;
+    var taken = new AtomicReference<Vector>();
+    try {
+      Fuzzer.attempt(() -> taken.set(read(type, bytes, isText)));
+    } catch (OrreryException e) {
+      // As PostgreSQL's, the error of another version of a binary form is an internal one.
+      if (!OTHER_VERSION.matcher(String.valueOf(e.getMessage())).lookingAt()) {
+        throw e;
+      }
     }
-    if (isText) {
+    Vector value = taken.get();
+    if (value != null && !isLossy(type, new String(text(type, value), UTF_8))) {
       checkForms(type, value);
-    } else {
-      // A binary form can hold what no text may, such as a role that does not exist.
-      Fuzzer.attempt(() -> checkForms(type, value));
     }
+  }
+
+  static Vector read(SqlType type, byte[] bytes, boolean isText) {
+    Vector value = Vector.allocate(type.kind(), 1);
+    if (isText) {
+      type.codec().parseText(bytes, 0, bytes.length, -1, FormatSettings.DEFAULT, value, 0);
+    } else {
+      type.codec().parseBinary(bytes, 0, bytes.length, -1, value, 0);
+    }
+    return value;
   }
 
   /** Texts that PostgreSQL writes too, and does not read as they were. */
   private static boolean isLossy(SqlType type, String text) {
     SqlType scalar = Objects.requireNonNullElse(type.element(), type);
-    return scalar == BuiltinTypes.TIMETZ
-        ? FAR_OFFSET.matcher(text).find()
-        : scalar == BuiltinTypes.XML && text.contains("\n");
+    return (scalar == BuiltinTypes.TIMETZ && FAR_OFFSET.matcher(text).find())
+        || (scalar == BuiltinTypes.ACLITEM && text.contains("/0"))
+        || (scalar == BuiltinTypes.XML && text.contains("\n"));
   }
 
   private static void checkForms(SqlType type, Vector value) {
     byte[] text = text(type, value);
-    Vector again = Vector.allocate(type.kind(), 1);
-    parse(type, text, again);
-    checkSame(type, text, again, "text");
+    checkSame(type, text, read(type, text, true), "text");
     var binary = new ByteSink(16);
     type.codec().formatBinary(value, 0, binary);
-    type.codec().parseBinary(binary.array(), 0, binary.length(), -1, again, 0);
-    checkSame(type, text, again, "binary form");
+    checkSame(type, text, read(type, binary.toByteArray(), false), "binary form");
+    Vector stored = Vector.allocate(type.kind(), 1);
+    type.codec().readStored(binary.array(), 0, binary.length(), stored, 0);
+    checkSame(type, text, stored, "stored form");
   }
 
   private static void checkSame(SqlType type, byte[] text, Vector again, String form) {
@@ -93,10 +92,6 @@ public final class ValueFuzz {
       throw new IllegalStateException(
           "%s %s became %s in its %s".formatted(type.name(), before, after, form));
     }
-  }
-
-  private static void parse(SqlType type, byte[] text, Vector target) {
-    type.codec().parseText(text, 0, text.length, -1, FormatSettings.DEFAULT, target, 0);
   }
 
   private static byte[] text(SqlType type, Vector value) {
