@@ -146,13 +146,14 @@ final class TopByKeys implements Operator {
         computed != null ? computed.scans() : Each.mapped(sources, KeySources.Source::scan);
     FewRows few = FewRows.counted(factory).ignoring(ordered);
     // Each run of a subquery would read the keys anew.
-    JoinedKeys joined =
+    PhysicalPlan.TableScan only =
         computed == null
                 && sources.size() == 1
                 && factory.context().isParallelSafe()
                 && ordered.getFirst() instanceof PhysicalPlan.TableScan scan
-            ? JoinedKeys.of(input, scan)
+            ? scan
             : null;
+    JoinedKeys joined = only == null ? null : JoinedKeys.ofFrequent(input, only);
     if (sources.isEmpty()
         || !Each.all(sources, each -> isOrdered(each, sort, few))
         || (joined == null ? few : few.ignoring(List.of(joined.join()))).of(input, List.of())
@@ -170,7 +171,7 @@ final class TopByKeys implements Operator {
       repeatingMax = keysMax;
     }
     var top = new TopByKeys(sort, rows, factory, sources, computed, keysMax);
-    top.joined = joined;
+    top.joined = only == null || joined != null ? joined : JoinedKeys.ofFew(input, only, factory);
     top.mayAskPartner =
         top.runsOnce && computed == null && ScanOrder.isKept(sort.types().get(column));
     top.repeatingMax = repeatingMax;
@@ -281,9 +282,24 @@ final class TopByKeys implements Operator {
   /** The wanted rows; null when a few values do not give them. */
   @Nullable RowStore byKeys() {
     long count = Math.max(FIRST_ROWS_MIN, rowsWanted + rowsWanted / 2L + 1);
-    narrowed = joined == null || count > keysMax ? null : joined.narrowed(factory);
+    if (joined != null && count <= keysMax && !narrow(joined)) {
+      return null;
+    }
     RowStore ofFewest = byFewestKeys(count);
     return ofFewest == null ? inRounds(count) : ofFewest;
+  }
+
+  /** Takes the first values among the rows of a join's keys; false if all of these are few. */
+  private boolean narrow(JoinedKeys by) {
+    List<Object> keys = by.values(factory);
+    if (keys == null || keys.isEmpty()) {
+      return keys == null;
+    }
+    PhysicalPlan.TableScan found = by.narrowed(keys);
+    // A hypertable's first rows are in its best chunks, while a count would ask all.
+    boolean isCounted = !by.areFrequent() && found.table().partitioning() == null;
+    narrowed = isCounted && keys.size() > 1 ? null : found;
+    return !isCounted || !factory.findsAtMost(found, ShortRanges.SHORT_ROWS);
   }
 
   /**

@@ -109,7 +109,7 @@ public final class KeySources {
   /**
    * The input of a join, with its column, that has an equal for each value of a column; or null.
    */
-  private static @Nullable Source partner(PhysicalPlan.HashJoin join, int column) {
+  public static @Nullable Source partner(PhysicalPlan.HashJoin join, int column) {
     int width =
         switch (join.kind()) {
           case INNER, SEMI -> join.left().types().size();
