@@ -20,7 +20,6 @@ import org.orrery.sql.function.FunctionDef;
 
 /** Tells expressions that raise an error for some values from expressions that never do. */
 public final class Failures {
-  /** Functions that match a text with a pattern. Only the pattern can be wrong. */
   private static final Set<String> MATCHES =
       Set.of(
           "textlike",
@@ -74,12 +73,17 @@ public final class Failures {
     if (!(expression instanceof RexCall call)) {
       return true;
     }
-    boolean isListed =
+    boolean isOwnTotal =
         call.getOperator() instanceof PgOperator operator
-            && operator.function().schema().equals("pg_catalog")
-            && TOTAL.contains(operator.function().name());
-    return (isListed || isLeakproof(call))
-        && call.getOperands().stream().allMatch(Failures::isTotal);
+            ? isTotal(operator.function())
+            : isLeakproof(call);
+    return isOwnTotal && call.getOperands().stream().allMatch(Failures::isTotal);
+  }
+
+  /** Whether a function has a result for all arguments, limits of size aside. */
+  public static boolean isTotal(FunctionDef function) {
+    return function.isLeakproof()
+        || (function.schema().equals("pg_catalog") && TOTAL.contains(function.name()));
   }
 
   /** Whether an expression may be computed for rows that the query, as written, keeps from it. */
@@ -89,9 +93,13 @@ public final class Failures {
 
   private static boolean isMatch(RexCall call) {
     return call.getOperator() instanceof PgOperator operator
-        && operator.function().schema().equals("pg_catalog")
-        && MATCHES.contains(operator.function().name())
+        && isMatch(operator.function())
         && !RexUtil.containsInputRef(call.getOperands().getLast());
+  }
+
+  /** Whether a function matches a text with its last argument, which alone can be wrong. */
+  public static boolean isMatch(FunctionDef function) {
+    return function.schema().equals("pg_catalog") && MATCHES.contains(function.name());
   }
 
   /** Whether a call, apart from its operands, neither fails nor shows its arguments. */

@@ -45,6 +45,8 @@ import org.orrery.storage.api.UnreadValues;
  */
 public final class ExecutionContext implements EvaluationContext, AutoCloseable {
 
+  private static final Object[] NO_VALUES = {};
+
   private final EvaluationContext session;
   private final @Nullable TableAccess access;
   private final @Nullable Transaction transaction;
@@ -54,6 +56,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private boolean mayHeldBeGone;
   private boolean hasGivenRows;
   private final @Nullable Object[] parameters;
+  private @Nullable Object[] inits = NO_VALUES;
   private final Scheduler scheduler;
   private final QueryMemory memory;
   private final Map<Integer, OuterRow> outerRows = new HashMap<>();
@@ -174,6 +177,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   public ExecutionContext ofReader() {
     var own =
         new ExecutionContext(session, access, transaction, snapshot, parameters, scheduler, memory);
+    own.inits = inits;
     own.measures = measures;
     own.unread = unread;
     return own;
@@ -326,12 +330,20 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
     return memory;
   }
 
+  /** Sets the values of {@link PhysicalPlan.WithInits}, before anything reads them. */
+  public void init(@Nullable Object[] values) {
+    inits = values.clone();
+  }
+
   /**
-   * Value of a parameter, from 0.
+   * Value of a parameter, from 0, or of an init.
    *
    * @throws OrreryException {@code 42P02} if the statement was given none
    */
   public @Nullable Object parameter(int index) {
+    if (index < 0) {
+      return inits[~index];
+    }
     if (index >= parameters.length) {
       throw OrreryException.of(
           SqlState.UNDEFINED_PARAMETER, "there is no parameter $%d", index + 1);

@@ -59,6 +59,7 @@ final class ExprText {
     return switch (expression) {
       case Expr.Input(int index, var _) -> PlanNames.name(names, index);
       case Expr.Constant(var value, SqlType type) -> constant(value, type);
+      case Expr.Parameter value when value.isInit() -> "(" + PlanNames.init(~value.index()) + ")";
       case Expr.Parameter(int index, var _) -> "$" + (index + 1);
       case Expr.Outer outer -> plan.outer(outer);
       case Expr.Call call -> call(call, names);

@@ -67,6 +67,9 @@ final class PlanDescriber {
 
   /** Filters and projections are no operators of PostgreSQL: it has them in what they read. */
   private PlanNode node(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.WithInits with) {
+      return withInits(with);
+    }
     Map<String, Object> details = new LinkedHashMap<>();
     if (isVerbose && !plan.types().isEmpty() && !(plan instanceof Modify)) {
       details.put("Output", names.columns(plan, names.hasSeveralRelations()));
@@ -110,6 +113,15 @@ final class PlanDescriber {
         PlanTitle.of(operator, catalog, indexes, isVerbose)
             .as(names.alias(operator), names.relation(operator));
     return new PlanNode(plan, null, title.text(), title.facts(), details, inputs, null);
+  }
+
+  private PlanNode withInits(PhysicalPlan.WithInits with) {
+    PlanNode top = node(with.input());
+    List<Expr.Subquery> inits = PlanNames.subqueries(with);
+    for (int i = 0; i < inits.size(); i++) {
+      top.inputs().add(i, node(inits.get(i).plan()).named(PlanNames.init(i)));
+    }
+    return top;
   }
 
   /** The scan below a sort that is not needed, with what the projections above the sort add. */

@@ -94,7 +94,9 @@ final class PlanNames {
     }
     Plans.inputs(plan).forEach(this::note);
     for (Expr.Subquery subquery : subqueries(plan)) {
-      subplans.putIfAbsent(subquery.plan(), "SubPlan " + (subplans.size() + 1));
+      if (!(plan instanceof PhysicalPlan.WithInits)) {
+        subplans.putIfAbsent(subquery.plan(), "SubPlan " + (subplans.size() + 1));
+      }
       // RETURNING and checks read the written row, not the input.
       if (!(plan instanceof Modify)) {
         outerRows.put(subquery.correlation(), () -> texts(subquery.captures(), read(plan, true)));
@@ -144,6 +146,11 @@ final class PlanNames {
   /** Such as {@code SubPlan 2}. */
   String subplan(Expr.Subquery subquery) {
     return subplans.getOrDefault(subquery.plan(), "SubPlan");
+  }
+
+  /** The name of a subquery that runs before the plan. */
+  static String init(int place) {
+    return "InitPlan " + (place + 1);
   }
 
   /** The text of a value of a row around. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.node;
 
+import org.orrery.sql.exec.operator.OperatorFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongBiFunction;
@@ -147,6 +148,8 @@ final class ExplainCommand {
     RunningSession access = session.access();
     long ended = session.node().clock().nanos();
     try (ExecutionContext context = access.execution(parameters)) {
+      // Their values say which chunks are read.
+      PhysicalPlan _ = new OperatorFactory(context).afterInits(plan);
       if (options.isAnalyze()) {
         context.measure(measures);
       }

@@ -1,5 +1,6 @@
 package org.orrery.sql.plan;
 
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -87,7 +88,8 @@ final class JoinLowering {
     Lowered left = plans.lower(join.getLeft(), used.get(0, leftWidth));
     Lowered right = plans.lower(join.getRight(), ofRight(used, leftWidth));
     if (join.getJoinType() == JoinRelType.INNER) {
-      return inner(left, right, RelOptUtil.conjunctions(join.getCondition())).narrowed(needed::get);
+      List<RexNode> conjuncts = RelOptUtil.conjunctions(join.getCondition());
+      return inner(left, right, conjuncts, needed::get).narrowed(needed::get);
     }
     // In other joins, a false condition has emptied an input.
     boolean hasNoPairs =
@@ -101,12 +103,15 @@ final class JoinLowering {
     return join(kind(join.getJoinType()), left, right, condition).narrowed(needed::get);
   }
 
-  /** An inner join by conditions over the columns of two inputs. */
-  Lowered inner(Lowered left, Lowered right, List<RexNode> conjuncts) {
+  /** An inner join by conditions over the columns of two inputs; it may lack unneeded ones. */
+  Lowered inner(Lowered left, Lowered right, List<RexNode> conjuncts, IntPredicate isNeeded) {
     Lowered early = laterals.join(left, right, conjuncts);
-    return early == null
-        ? join(JoinKind.INNER, left, right, condition(left, right, conjuncts))
-        : early;
+    if (early != null) {
+      return early;
+    }
+    JoinCondition condition = condition(left, right, conjuncts);
+    Lowered listed = plans.inits().join(left, right, condition, isNeeded);
+    return listed == null ? join(JoinKind.INNER, left, right, condition) : listed;
   }
 
   /** The right input's columns among a join's columns. */

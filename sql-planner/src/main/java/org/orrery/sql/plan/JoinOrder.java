@@ -2,6 +2,7 @@ package org.orrery.sql.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -207,9 +208,10 @@ final class JoinOrder {
         graph.conditions(part.left.columns, part.right.columns).stream()
             .map(each -> CorrelatedRows.moved(each, column -> places[column]))
             .toList();
-    Lowered joined = joins.inner(left.lowered, right.lowered, conditions);
-    estimates.assume(joined.plan(), part.rows);
     ImmutableBitSet kept = needed.union(graph.readLater(part.columns));
-    return new Built(joined.narrowed(column -> kept.get(both.get(column))), both);
+    IntPredicate isKept = column -> kept.get(both.get(column));
+    Lowered joined = joins.inner(left.lowered, right.lowered, conditions, isKept);
+    estimates.assume(joined.plan(), part.rows);
+    return new Built(joined.narrowed(isKept), both);
   }
 }

@@ -77,16 +77,18 @@ final class PlanLowering {
   private final WindowLowering windows;
   private final SharedLowering shared;
   private final KeyedLowering correlated;
+  private final InitLowering inits;
 
   /** Plans of subqueries, by identity. */
   private final IdentityHashMap<RelNode, PhysicalPlan> subqueries = new IdentityHashMap<>();
 
   PlanLowering(PlanContext context) {
-    this(context, new SharedLowering(context, null));
+    this(context, new SharedLowering(context, null), InitLowering.none(context));
   }
 
-  PlanLowering(PlanContext context, SharedLowering shared) {
+  PlanLowering(PlanContext context, SharedLowering shared, InitLowering inits) {
     this.shared = shared;
+    this.inits = inits;
     this.context = context;
     this.expressions = new RexLowering(context, this);
     this.scans = new ScanLowering(context);
@@ -137,6 +139,11 @@ final class PlanLowering {
   /** Lowers the plans that run for each outer row. */
   KeyedLowering correlated() {
     return correlated;
+  }
+
+  /** Lowers the look-ups that run before the statement. */
+  InitLowering inits() {
+    return inits;
   }
 
   /** Any one row of a plan. */

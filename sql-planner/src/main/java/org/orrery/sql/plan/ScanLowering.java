@@ -218,6 +218,12 @@ final class ScanLowering {
         : byBranches;
   }
 
+  /** A scan that tests a plain condition before its own ones, which may fail for other rows. */
+  PhysicalPlan.TableScan filterFirst(PhysicalPlan.TableScan scan, Expr condition) {
+    return bounded(scan, condition)
+        .withFilter(scan.filter() == null ? condition : and(condition, scan.filter()));
+  }
+
   /** The scan may still give other rows, so the condition stays above it. */
   private PhysicalPlan.SystemScan bounded(PhysicalPlan.SystemScan scan, Expr condition) {
     List<Bound> bounds = new ArrayList<>(scan.bounds());

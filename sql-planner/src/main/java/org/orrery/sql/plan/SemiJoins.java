@@ -93,7 +93,9 @@ final class SemiJoins {
       if (!SubqueryFinder.hasSubquery(conjunct)) {
         plain.add(expressions.lower(conjunct, input::column));
       } else if (Reevaluation.isMovable(conjunct) && !Failures.needsGuard(conjunct)) {
-        withValues.add(expressions.lower(conjunct, input::column));
+        Expr lowered = expressions.lower(conjunct, input::column);
+        Expr test = plans.inits().withParameters(lowered, input.plan());
+        (Exprs.hasSubquery(test) ? withValues : plain).add(test);
       } else {
         withSubqueries.add(conjunct);
       }
@@ -252,6 +254,10 @@ final class SemiJoins {
         JoinLowering.ofRight(CorrelatedRows.read(conditions), input.columns().length);
     Lowered right = plans.lower(inner.rows(), read);
     JoinCondition condition = joins.condition(input, right, conditions);
+    Lowered listed = inner.isNegated() ? null : plans.inits().semiJoin(input, right, condition);
+    if (listed != null) {
+      return listed;
+    }
     JoinKind kind = inner.isNegated() ? JoinKind.ANTI : JoinKind.SEMI;
     if (condition.hasKeys()) {
       if (subquery.correlation() >= 0 && pairsStrangers(input.plan(), right.plan(), condition)) {

@@ -66,15 +66,20 @@ final class SharedLowering {
   /** Lowers a whole statement. */
   static PhysicalPlan statement(RelNode rewritten, PlanContext context) {
     var first = new SharedLowering(context, null);
-    PhysicalPlan plan = new PlanLowering(context, first).lower(rewritten);
+    PhysicalPlan plan = first.lower(rewritten);
     if (first.unread.values().stream().allMatch(ImmutableBitSet::isEmpty)
         && first.conditions.values().stream().allMatch(ReadersConditions::isEmpty)) {
       return plan;
     }
     var second = new SharedLowering(context, first);
-    PhysicalPlan narrow = new PlanLowering(context, second).lower(rewritten);
+    PhysicalPlan narrow = second.lower(rewritten);
     // Estimates may have changed in between, and with them the readers.
     return second.isTooNarrow ? plan : narrow;
+  }
+
+  private PhysicalPlan lower(RelNode statement) {
+    InitLowering inits = InitLowering.of(statement, context);
+    return inits.before(new PlanLowering(context, this, inits).lower(statement));
   }
 
   /**

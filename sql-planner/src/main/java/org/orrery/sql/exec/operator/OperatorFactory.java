@@ -183,12 +183,21 @@ public final class OperatorFactory implements Portioning.Factory {
     return WholePlan.start(plan, context, () -> create(plan));
   }
 
+  /** Computes the inits of a plan, if it has any; returns what is left to run. */
+  public PhysicalPlan afterInits(PhysicalPlan plan) {
+    if (!(plan instanceof PhysicalPlan.WithInits with)) {
+      return plan;
+    }
+    context.init(with.values().stream().map(expressions::valueOf).toArray());
+    return with.input();
+  }
+
   /** Starts the whole plan of a cursor, whose first {@code needed} rows should come soon. */
   public Operator startCursor(PhysicalPlan plan, LongSupplier needed) {
     whole = plan;
     isOfCursor = true;
     context.mayStopAfter(JoinInRounds.CURSOR_ROWS);
-    return WholePlan.start(plan, context, () -> ofCursor(plan, needed));
+    return WholePlan.start(plan, context, () -> ofCursor(afterInits(plan), needed));
   }
 
   private Operator ofCursor(PhysicalPlan plan, LongSupplier needed) {
@@ -218,6 +227,9 @@ public final class OperatorFactory implements Portioning.Factory {
 
   @Override
   public Operator create(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.WithInits) {
+      return create(afterInits(plan));
+    }
     if (RowTurns.matter(plan, context)) {
       return RowTurns.inBatches(plan, this);
     }
@@ -320,6 +332,7 @@ public final class OperatorFactory implements Portioning.Factory {
       }
       case PhysicalPlan.WorkTable table -> new WorkTableOperator(table, context);
       case PhysicalPlan.WithRows with -> new WithRowsOperator(with, this);
+      case PhysicalPlan.WithInits with -> create(with);
       case PhysicalPlan.WithWrites with -> new WithWritesOperator(with, this);
       case Modify modify -> new ModifyOperator(modify, this);
       case GapFill gapFill -> new GapFillOperator(gapFill, this);

@@ -41,8 +41,21 @@ public sealed interface Expr {
     }
   }
 
-  /** The statement's parameter {@code $index+1}. */
-  record Parameter(int index, SqlType type) implements Expr {}
+  /**
+   * The statement's parameter {@code $index+1}; with a negative index a value of {@link
+   * PhysicalPlan.WithInits}.
+   */
+  record Parameter(int index, SqlType type) implements Expr {
+    /** The value at a place among the plan's inits. */
+    public static Parameter ofInit(int place, SqlType type) {
+      return new Parameter(~place, type);
+    }
+
+    /** Whether the value is known only once the plan runs. */
+    public boolean isInit() {
+      return index < 0;
+    }
+  }
 
   /**
    * A column of the row that an enclosing {@link PhysicalPlan.NestedLoop} or subquery binds.

@@ -425,7 +425,7 @@ public final class Exprs {
   public static boolean isConstant(Expr expression, boolean withParameters) {
     return switch (expression) {
       case Expr.Constant _ -> true;
-      case Expr.Parameter _ -> withParameters;
+      case Expr.Parameter parameter -> withParameters && !parameter.isInit();
       case Expr.Relabel relabel -> isConstant(relabel.operand(), withParameters);
       case Expr.TextCast cast ->
           !cast.type().isDefined() && isConstant(cast.operand(), withParameters);

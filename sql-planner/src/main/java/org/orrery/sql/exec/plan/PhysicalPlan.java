@@ -641,6 +641,18 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
     }
   }
 
+  /** A query behind subqueries whose values it reads as {@link Expr.Parameter#isInit parameters}. */
+  record WithInits(List<Expr> values, PhysicalPlan input) implements Node {
+    public WithInits {
+      values = List.copyOf(values);
+    }
+
+    @Override
+    public List<SqlType> types() {
+      return input.types();
+    }
+  }
+
   /**
    * Writes that WITH names, each run once to its end, then a plan that may read what they return.
    * All of them see the tables as they were before the first.

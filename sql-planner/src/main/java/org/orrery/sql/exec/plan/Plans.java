@@ -60,6 +60,7 @@ public final class Plans {
       case PhysicalPlan.KeyedRows keyed -> List.of(keyed.each());
       case PhysicalPlan.RecursiveUnion union -> List.of(union.initial(), union.recursive());
       case PhysicalPlan.WithRows with -> List.of(with.definition(), with.input());
+      case PhysicalPlan.WithInits with -> List.of(with.input());
       case PhysicalPlan.WithWrites with -> {
         var inputs = new ArrayList<PhysicalPlan>();
         with.writes().forEach(write -> inputs.add(write.plan()));
@@ -135,6 +136,7 @@ public final class Plans {
         }
       }
       case GapFill gapFill -> addAll(found, gapFill);
+      case PhysicalPlan.WithInits with -> found.addAll(with.values());
       case PhysicalPlan.SystemScan _,
           PhysicalPlan.HashAggregate _,
           PhysicalPlan.Sort _,

@@ -454,6 +454,7 @@ public final class RowEstimates {
       case PhysicalPlan.RecursiveUnion union -> rows(union.initial()) * ROUND_ROWS;
       case PhysicalPlan.WorkTable _ -> ROUND_ROWS;
       case PhysicalPlan.WithRows with -> rows(with.input());
+      case PhysicalPlan.WithInits with -> rows(with.input());
       case PhysicalPlan.WithWrites with -> rows(with.input());
       case Modify modify -> rows(modify.input());
       case GapFill gapFill -> rows(gapFill.input());
