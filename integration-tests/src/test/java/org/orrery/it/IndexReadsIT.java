@@ -36,6 +36,8 @@ class IndexReadsIT extends HypertableSession {
         "SELECT create_hypertable('series', by_range('t', 20000))",
         "CREATE INDEX ON series (device, t)",
         "INSERT INTO series SELECT i, i % 2, i % 77 FROM generate_series(0, 139999) i",
+        "CREATE TABLE devices (id int PRIMARY KEY, name text UNIQUE)",
+        "INSERT INTO devices SELECT i, 'd' || i FROM generate_series(0, 9) i",
         "CREATE TABLE names (name text COLLATE \"de-x-icu\" PRIMARY KEY, shelf int, slug text"
             + " COLLATE \"de-x-icu\", nick text, labels jsonb UNIQUE, span numrange)",
         "INSERT INTO names SELECT md5(i::text), i % 3, md5(i || 's'), md5(i || 'n'),"
@@ -246,6 +248,33 @@ class IndexReadsIT extends HypertableSession {
 
     assertThat(rows(newest)).hasSize(50).first().isEqualTo(List.of(String.valueOf(ROWS)));
     assertThat(rowsRead("metrics", newest)).isBetween(50L, ROWS / 100L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT max(t) FROM series JOIN devices ON id = device WHERE name = 'd1' AND v > 70",
+        "SELECT * FROM series WHERE device IN (SELECT id FROM devices WHERE name ~ 'd[01]')"
+            + " ORDER BY device, t DESC LIMIT 5",
+        "SELECT DISTINCT ON (device) * FROM series"
+            + " WHERE device = ANY (ARRAY(SELECT id FROM devices)) ORDER BY device, t DESC",
+        "SELECT device, last(v, t) FROM series"
+            + " WHERE device = (SELECT id FROM devices WHERE name = 'd1') GROUP BY 1",
+        "SELECT * FROM series s WHERE t = (SELECT max(t) FROM series WHERE device = s.device)",
+        "SELECT * FROM series s WHERE t IN (SELECT min(t) FROM series WHERE device = s.device)",
+        "SELECT * FROM series s"
+            + " WHERE NOT EXISTS (SELECT FROM series WHERE device = s.device AND t > s.t)"
+      })
+  void chosenSeriesAndTheirEndsAreNotReadWhole(String query) throws SQLException {
+    assertThat(rowsRead("series", query)).isBetween(1L, ROWS / 3L);
+  }
+
+  @Test
+  void aPlanShowsTheLookUpOfItsSeries() throws SQLException {
+    String query = "SELECT v FROM series JOIN devices ON id = device WHERE name = 'd1'";
+
+    assertThat(rows("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + query).toString())
+        .contains("InitPlan 1", "on devices (actual rows=1 loops=1)", "device = ANY ((InitPlan 1))");
   }
 
   @Test

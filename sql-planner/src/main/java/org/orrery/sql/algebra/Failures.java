@@ -16,10 +16,14 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.orrery.base.list.Each;
+import org.orrery.data.type.Oids;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.FunctionDef;
 
 /** Tells expressions that raise an error for some values from expressions that never do. */
 public final class Failures {
+  /** Functions that match a text with a pattern. Only the pattern can be wrong. */
   private static final Set<String> MATCHES =
       Set.of(
           "textlike",
@@ -80,8 +84,31 @@ public final class Failures {
     return isOwnTotal && call.getOperands().stream().allMatch(Failures::isTotal);
   }
 
-  /** Whether a function has a result for all arguments, limits of size aside. */
-  public static boolean isTotal(FunctionDef function) {
+  /** Whether a node of a lowered expression reads nothing but its row, and fails for no row. */
+  public static boolean isHarmless(Expr node) {
+    return switch (node) {
+      case Expr.Input _,
+          Expr.Constant _,
+          Expr.Parameter _,
+          Expr.Relabel _,
+          Expr.And _,
+          Expr.Or _,
+          Expr.Not _,
+          Expr.IsNull _,
+          Expr.IsBoolean _,
+          Expr.In _ ->
+          true;
+      case Expr.ArrayOf array -> !array.isNested();
+      case Expr.Call call when isMatch(call.function()) ->
+          Exprs.inputs(call.arguments().getLast()).isEmpty();
+      default -> {
+        FunctionDef function = Exprs.called(node);
+        yield function != null && Oids.isBuiltIn(function.oid()) && isTotal(function);
+      }
+    };
+  }
+
+  private static boolean isTotal(FunctionDef function) {
     return function.isLeakproof()
         || (function.schema().equals("pg_catalog") && TOTAL.contains(function.name()));
   }
@@ -97,8 +124,7 @@ public final class Failures {
         && !RexUtil.containsInputRef(call.getOperands().getLast());
   }
 
-  /** Whether a function matches a text with its last argument, which alone can be wrong. */
-  public static boolean isMatch(FunctionDef function) {
+  private static boolean isMatch(FunctionDef function) {
     return function.schema().equals("pg_catalog") && MATCHES.contains(function.name());
   }
 

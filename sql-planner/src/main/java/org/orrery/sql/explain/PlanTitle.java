@@ -88,7 +88,8 @@ record PlanTitle(String text, Map<String, Object> facts) {
           of("CTE Scan " + spool.number(), "CTE Scan", "CTE Name", "" + spool.number());
       case PhysicalPlan.RecursiveUnion _ -> of("Recursive Union");
       case PhysicalPlan.WorkTable _ -> of("WorkTable Scan");
-      case PhysicalPlan.WithRows _, PhysicalPlan.WithInits _, PhysicalPlan.WithWrites _ -> of("Result");
+      case PhysicalPlan.WithRows _, PhysicalPlan.WithInits _, PhysicalPlan.WithWrites _ ->
+          of("Result");
       case Modify modify -> modify(modify, catalog, isVerbose);
       case GapFill _ -> custom("GapFill", "");
     };

@@ -1,6 +1,5 @@
 package org.orrery.sql.node;
 
-import org.orrery.sql.exec.operator.OperatorFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongBiFunction;
@@ -15,6 +14,7 @@ import org.orrery.sql.command.table.CreateTableAsCommand;
 import org.orrery.sql.command.table.MaterializedViewCommands;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.PlanMeasures;
+import org.orrery.sql.exec.operator.OperatorFactory;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.explain.ExplainOptions;
 import org.orrery.sql.explain.Explanation;

@@ -1,32 +1,32 @@
 package org.orrery.sql.plan;
 
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
-import org.orrery.data.type.SqlType;
-import org.orrery.sql.algebra.ScanRel;
-import org.orrery.sql.exec.plan.ScanOrder;
-import org.orrery.sql.plan.estimate.RowEstimates;
-import org.orrery.sql.algebra.Rels;
-import org.apache.calcite.rel.RelNode;
-import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.rule.PlanContext;
-import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.data.type.Oids;
-import org.jspecify.annotations.Nullable;
-import org.orrery.sql.algebra.ModifyRel;
-import org.orrery.sql.algebra.LockRowsRel;
+import java.util.ArrayList;
 import java.util.List;
-import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import java.util.function.IntPredicate;
-import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
-import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.algebra.Failures;
-import org.orrery.sql.exec.plan.Exprs;
-import org.orrery.sql.exec.plan.Expr;
+import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
-import java.util.ArrayList;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.LockRowsRel;
+import org.orrery.sql.algebra.ModifyRel;
+import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Expr.Subquery.Kind;
+import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.function.FunctionDef;
+import org.orrery.sql.plan.estimate.RowEstimates;
+import org.orrery.sql.rule.PlanContext;
+import org.orrery.storage.api.ScanRequest;
 
 /**
  * Looks up the series that a small table chooses before a query starts, as in {@code device IN
@@ -174,11 +174,11 @@ final class InitLowering {
       return null;
     }
     var series = new Expr.Input(scanned, scan.columnTypes().get(scanned));
-    var listed =
-        new Expr.Input(Pipelines.input(key), partners.types().get(Pipelines.input(key)));
+    var listed = new Expr.Input(Pipelines.input(key), partners.types().get(Pipelines.input(key)));
     SqlType array = BuiltinTypes.arrayOf(listed.type());
     if (array == null
         || !isSeries(scan, series)
+        || !keepsEnds(scan, scan.columns().get(scanned))
         || !ScanOrder.isSame(series.type(), listed.type())
         || !isShort(partners)
         || !Plans.has(partners, node -> node instanceof TableScan each && each.filter() != null)
@@ -214,12 +214,20 @@ final class InitLowering {
         || ScanOrder.isSame(type, BuiltinTypes.TEXT);
   }
 
+  /**
+   * Whether a scan for the ends of series would give the same ones for fewer values of a column.
+   */
+  private static boolean keepsEnds(TableScan scan, int position) {
+    ScanRequest.FirstOf first = scan.indexes().firstOf();
+    return first == null || first.keys().subList(0, first.valueCount()).contains(position);
+  }
+
   /** Whether a plan has few rows, and nobody can tell when it runs or whether in vain. */
   private boolean isShort(PhysicalPlan given) {
     PhysicalPlan plan = unshared(given);
     return readsSmallTables(plan)
         && context.estimates().rows(plan) <= KEYS_MAX
-        && !Plans.hasExpression(plan, node -> !isHarmless(node));
+        && !Plans.hasExpression(plan, node -> !Failures.isHarmless(node));
   }
 
   private static PhysicalPlan unshared(PhysicalPlan plan) {
@@ -237,29 +245,6 @@ final class InitLowering {
               && readsSmallTables(join.left())
               && readsSmallTables(join.right());
       default -> false;
-    };
-  }
-
-  private static boolean isHarmless(Expr node) {
-    return switch (node) {
-      case Expr.Input _,
-          Expr.Constant _,
-          Expr.Parameter _,
-          Expr.Relabel _,
-          Expr.And _,
-          Expr.Or _,
-          Expr.Not _,
-          Expr.IsNull _,
-          Expr.IsBoolean _,
-          Expr.In _ ->
-          true;
-      case Expr.ArrayOf array -> !array.isNested();
-      case Expr.Call call when Failures.isMatch(call.function()) ->
-          Exprs.inputs(call.arguments().getLast()).isEmpty();
-      default -> {
-        FunctionDef function = Exprs.called(node);
-        yield function != null && Oids.isBuiltIn(function.oid()) && Failures.isTotal(function);
-      }
     };
   }
 

@@ -220,8 +220,11 @@ final class ScanLowering {
 
   /** A scan that tests a plain condition before its own ones, which may fail for other rows. */
   PhysicalPlan.TableScan filterFirst(PhysicalPlan.TableScan scan, Expr condition) {
-    return bounded(scan, condition)
-        .withFilter(scan.filter() == null ? condition : and(condition, scan.filter()));
+    PhysicalPlan.TableScan found =
+        bounded(scan, condition)
+            .withFilter(scan.filter() == null ? condition : and(condition, scan.filter()));
+    ScanRequest.FirstOf first = scan.indexes().firstOf();
+    return first == null ? found : found.withIndexes(found.indexes().with(first));
   }
 
   /** The scan may still give other rows, so the condition stays above it. */

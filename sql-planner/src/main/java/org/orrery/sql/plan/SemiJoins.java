@@ -108,7 +108,8 @@ final class SemiJoins {
     List<Expr> last = new ArrayList<>();
     for (RexNode conjunct : withSubqueries) {
       NotIn notIn = NotIn.of(conjunct, filtered.columns().length, context);
-      Lowered joined = notIn == null ? join(conjunct, filtered) : without(notIn, filtered);
+      Lowered joined = notIn == null ? atEnds(conjunct, filtered) : without(notIn, filtered);
+      joined = joined == null ? join(conjunct, filtered) : joined;
       if (joined == null) {
         Expr test = expressions.over(List.of(filtered.plan())).lower(conjunct, filtered::column);
         last.add(filtered.plan() instanceof PhysicalPlan.TableScan ? listed(test) : test);
@@ -186,6 +187,25 @@ final class SemiJoins {
 
   private static Expr all(List<Expr> conditions) {
     return conditions.size() == 1 ? conditions.getFirst() : new Expr.And(conditions);
+  }
+
+  /** The rows that pass a condition which only ends of series can; null for other conditions. */
+  private @Nullable Lowered atEnds(RexNode conjunct, Lowered input) {
+    if (!(input.plan() instanceof PhysicalPlan.TableScan scan)
+        || !SeriesEnds.maySuit(scan, conjunct)) {
+      return null;
+    }
+    SeriesEnds.Candidates ends =
+        SeriesEnds.candidates(scan, expressions.lower(conjunct, input::column), context);
+    if (ends == null) {
+      return null;
+    }
+    Lowered joined = ends.areFew() ? null : join(conjunct, input.over(ends.rows()));
+    if (joined != null) {
+      return joined;
+    }
+    Expr test = expressions.over(List.of(ends.rows())).lower(conjunct, input::column);
+    return input.over(new PhysicalPlan.Filter(ends.rows(), test));
   }
 
   /** The rows that NOT IN holds for. Its value is computed once, as a further column. */

@@ -16,6 +16,7 @@ import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.rows.RowStore;
 
 /**
  * Says whether a row is IN the rows of a subquery, by three-valued logic: unknown when only NULLs
@@ -49,6 +50,11 @@ final class MemberRows {
     this.types = types;
     this.context = context;
     this.keys = MemberKeys.of(types, () -> noted(rows.get()), context);
+  }
+
+  /** Of rows that are in memory, and stay there. */
+  static MemberRows of(RowStore rows) {
+    return new MemberRows(rows.types(), rows.reader()::next, null);
   }
 
   private @Nullable Batch noted(@Nullable Batch rows) {
@@ -101,7 +107,7 @@ final class MemberRows {
   void test(Vector[] operands, int @Nullable [] selection, int count, Vector result) {
     var numbers = new int[count];
     keys.find(operands, selection, count, numbers);
-    boolean haveKeysNulls = nullsOfKeys.stream().anyMatch(each -> !each.isEmpty());
+    boolean haveKeysNulls = nullsOfKeys.size() > (nullsOfKeys.contains(NONE) ? 1 : 0);
     long[] answers = ((LongVector) result).values();
     for (int i = 0; i < count; i++) {
       int row = selection == null ? i : selection[i];

@@ -52,8 +52,12 @@ public interface Subplans {
   /** The runs of a plan that has a short list of rows for each outer row; null for other plans. */
   @Nullable Lists lists(PhysicalPlan plan, int correlation, Need need);
 
-  /** The rows of a plan that is the first row with the outer row's keys; else it finds none. */
-  Firsts firsts(PhysicalPlan plan, int correlation);
+  /**
+   * The rows of a plan that is the first row with the outer row's keys; else it finds none.
+   *
+   * @param isValue whether no row means the same as a row of NULL, as in a scalar subquery
+   */
+  Firsts firsts(PhysicalPlan plan, int correlation, boolean isValue);
 
   /**
    * How many scans of subqueries have read the rows for all outer rows, which {@link #lists} can

@@ -66,19 +66,12 @@ public final class SubqueryAnswers {
     }
   }
 
-  /** Sets what the subquery's rows say for one outer row. */
+  /** Sets what the subquery's rows say for one outer row, unless a hash table of them does. */
   void answer(RowStore rows, Vector[] compared, int row, Vector result) {
     switch (subquery.kind()) {
       case SCALAR -> scalar(rows, 0, rows.rowCount(), row, result);
       case EXISTS -> result.set(row, rows.rowCount() > 0 ? 1L : 0L);
-      case ANY, ALL, ARRAY -> {
-        if (subquery.isByKey()) {
-          new MemberRows(rows.types(), rows.reader()::next, null)
-              .test(compared, new int[] {row}, 1, result);
-        } else {
-          list(column(rows), rows.rowCount(), compared, row, result);
-        }
-      }
+      case ANY, ALL, ARRAY -> list(column(rows), rows.rowCount(), compared, row, result);
     }
   }
 

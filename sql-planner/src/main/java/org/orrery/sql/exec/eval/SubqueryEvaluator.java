@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.eval;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -7,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
@@ -196,18 +198,50 @@ final class SubqueryEvaluator implements Evaluator {
         continue;
       }
       askedCount++;
-      int row = outer.position(i++);
+      int at = i++;
       EarlyAnswer early =
-          isQuantified ? new EarlyAnswer(first -> decides(first, compared, row, result)) : null;
-      RowStore rows = rows(captured, row, early);
+          isQuantified
+              ? new EarlyAnswer(first -> decides(first, compared, outer, at, result))
+              : null;
+      RowStore rows = rows(captured, outer.position(at), early);
       if (together != null && areRunsInVain(together, rows) && readAll(together)) {
         return false;
       }
       if (early == null || !early.isFound()) {
-        answers.answer(rows, compared, row, result);
+        int end = subquery.isByKey() && isRemembered() ? endOfEqual(outer, at) : i;
+        answer(rows, compared, outer, at, end, result);
+        askedCount += end - i;
+        i = end;
       }
     }
     return true;
+  }
+
+  /** The first outer row after {@code from} that may have other values than that one. */
+  private static int endOfEqual(Batch outer, int from) {
+    int first = outer.position(from);
+    int last = outer.position(outer.size() - 1) + 1;
+    for (Vector column : outer.columns()) {
+      last = Runs.end(column, first, last);
+    }
+    int end = from + 1;
+    while (end < outer.size() && outer.position(end) < last) {
+      end++;
+    }
+    return end;
+  }
+
+  /** Sets what a run's rows say for some outer rows, which are several only for IN. */
+  private void answer(
+      RowStore rows, Vector[] compared, Batch outer, int from, int to, Vector result) {
+    if (!subquery.isByKey()) {
+      answers.answer(rows, compared, outer.position(from), result);
+      return;
+    }
+    var selected = new int[to - from];
+    Arrays.setAll(selected, i -> outer.position(from + i));
+    MemberRows table = results == null ? MemberRows.of(rows) : results.members(rows);
+    table.test(compared, selected, selected.length, result);
   }
 
   /** Sets the values of a subquery for the first row of each key; false when it cannot. */
@@ -217,7 +251,8 @@ final class SubqueryEvaluator implements Evaluator {
         || outer.size() < Subplans.LISTED_MIN) {
       return false;
     }
-    firsts = firsts == null ? operators.firsts(subquery.plan(), subquery.correlation()) : firsts;
+    firsts =
+        firsts == null ? operators.firsts(subquery.plan(), subquery.correlation(), true) : firsts;
     Subplans.Found found = firsts.find(outer);
     for (int i = 0; found != null && i < outer.size(); i++) {
       int row = found.numbers()[i];
@@ -242,9 +277,10 @@ final class SubqueryEvaluator implements Evaluator {
   }
 
   /** Whether the first rows make ANY true or ALL false, whatever follows them. */
-  private boolean decides(RowStore first, Vector[] compared, int row, Vector result) {
-    answers.answer(first, compared, row, result);
-    return Long.valueOf(subquery.kind() == Expr.Subquery.Kind.ANY ? 1 : 0).equals(result.get(row));
+  private boolean decides(RowStore first, Vector[] compared, Batch outer, int at, Vector result) {
+    answer(first, compared, outer, at, at + 1, result);
+    return Long.valueOf(subquery.kind() == Expr.Subquery.Kind.ANY ? 1 : 0)
+        .equals(result.get(outer.position(at)));
   }
 
   /** What ANY or ALL compares, or the keys of EXISTS. */
@@ -385,7 +421,7 @@ final class SubqueryEvaluator implements Evaluator {
       }
       return found.rows;
     }
-    if (isOutdated || !context.reruns(subquery.plan()).isRepeatable()) {
+    if (!isRemembered()) {
       return runFor(captured, row, null);
     }
     if (results == null) {
@@ -403,6 +439,11 @@ final class SubqueryEvaluator implements Evaluator {
     RowStore rows = runFor(captured, row, early);
     results.put(early != null && early.isFound() ? SubqueryResults.ofFirstRows(key) : key, rows);
     return rows;
+  }
+
+  /** Whether outer rows with the same values share a run. */
+  private boolean isRemembered() {
+    return !isOutdated && context.reruns(subquery.plan()).isRepeatable();
   }
 
   private RowStore runFor(Batch captured, int row, @Nullable EarlyAnswer early) {

@@ -3,8 +3,10 @@ package org.orrery.sql.exec.eval;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.Numeric;
@@ -26,8 +28,18 @@ public final class SubqueryResults {
   /** Heap of a result's objects, apart from its key's strings and its vectors. */
   private static final int RESULT_BYTES = 256;
 
+  /** The hash table of a shorter result is made anew for each use. */
+  private static final int TABLE_ROWS_MIN = 64;
+
+  /** What a hash table needs to look a batch up. */
+  private static final int LOOKUP_BYTES = 32 * Batch.ROWS_MAX;
+
   private final QueryMemory.Share memory;
   private final Map<List<Object>, RowStore> results = new HashMap<>();
+
+  /** The long ones among the results, with their hash tables once IN has asked for these. */
+  private final IdentityHashMap<RowStore, Optional<MemberRows>> tables = new IdentityHashMap<>(0);
+
   private int rowCount;
   private long bytes;
 
@@ -96,14 +108,35 @@ public final class SubqueryResults {
         || memory.isLarge(bytes + more)
         || memory.isTight()) {
       results.clear();
+      tables.clear();
       rowCount = 0;
       bytes = 0;
     }
     if (rows.rowCount() <= ROWS_MAX && !memory.isLarge(more)) {
-      results.put(key, rows);
+      RowStore former = results.put(key, rows);
+      tables.remove(former);
+      if (rows.rowCount() >= TABLE_ROWS_MIN) {
+        tables.put(rows, Optional.empty());
+      }
       rowCount += rows.rowCount();
       bytes += more;
     }
     memory.set(bytes);
+  }
+
+  /** The hash table of a run's rows, which stays with them if they are kept. */
+  MemberRows members(RowStore rows) {
+    Optional<MemberRows> kept = tables.get(rows);
+    if (kept != null && kept.isPresent()) {
+      return kept.get();
+    }
+    MemberRows table = MemberRows.of(rows);
+    long more = table.retainedBytes() + LOOKUP_BYTES;
+    if (kept != null && !memory.isLarge(bytes + more)) {
+      tables.put(rows, Optional.of(table));
+      bytes += more;
+      memory.set(bytes);
+    }
+    return table;
   }
 }

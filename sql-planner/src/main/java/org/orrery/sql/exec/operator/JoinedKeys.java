@@ -1,17 +1,12 @@
 package org.orrery.sql.exec.operator;
 
-import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
-import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.plan.SearchCosts;
-import org.orrery.base.list.Each;
-import org.orrery.sql.exec.join.ShortRanges;
-import org.orrery.sql.exec.join.FewRows;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
@@ -19,14 +14,19 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
+import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.join.ShortRanges;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin;
+import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.Pipelines;
 
 /**
  * A scan that a join keeps to a few values of a column, as a tenant's or a device's name does. With

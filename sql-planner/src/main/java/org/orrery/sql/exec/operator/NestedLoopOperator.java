@@ -130,7 +130,8 @@ final class NestedLoopOperator implements Operator {
         isCorrelated() && join.right() instanceof PhysicalPlan.KeyedRows keyed
             ? factory.keyed(keyed)
             : null;
-    this.firstRows = isCorrelated() ? factory.firsts(join.right(), join.correlation()) : null;
+    this.firstRows =
+        isCorrelated() ? factory.firsts(join.right(), join.correlation(), false) : null;
     this.lists =
         new SubqueryLists(
             factory,

@@ -413,7 +413,7 @@ public final class OperatorFactory implements Portioning.Factory {
     return repeatedScans == null ? 0 : repeatedScans.keptCount();
   }
 
-  private RepeatedScans repeatedScans() {
+  RepeatedScans repeatedScans() {
     repeatedScans = repeatedScans == null ? new RepeatedScans(this) : repeatedScans;
     return repeatedScans;
   }
@@ -541,8 +541,8 @@ public final class OperatorFactory implements Portioning.Factory {
   }
 
   @Override
-  public Firsts firsts(PhysicalPlan plan, int correlation) {
-    return OuterFirstRows.of(plan, correlation, this);
+  public Firsts firsts(PhysicalPlan plan, int correlation, boolean isValue) {
+    return OuterFirstRows.of(plan, correlation, isValue, this);
   }
 
   Operator lockRows(PhysicalPlan.LockRows lock, long rowsNeeded) {

@@ -14,6 +14,7 @@ import org.orrery.sql.exec.plan.LongBounds;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.top.AskedFirstRows;
 import org.orrery.sql.exec.top.RepeatedOrder;
 
@@ -46,9 +47,21 @@ final class OuterFirstRows implements Subplans.Firsts {
   }
 
   /** Finds nothing for a plan that is something else, or computes columns. */
-  static Subplans.Firsts of(PhysicalPlan plan, int correlation, OperatorFactory factory) {
+  static Subplans.Firsts of(
+      PhysicalPlan plan, int correlation, boolean isValue, OperatorFactory factory) {
     int[] columns = IntStream.range(0, plan.types().size()).toArray();
-    if (!(below(plan, columns) instanceof PhysicalPlan.Limit limit
+    PhysicalPlan top = below(plan, columns);
+    if (isValue) {
+      PhysicalPlan each = top instanceof PhysicalPlan.KeyedRows keyed ? keyed.each() : top;
+      int[] ofTotal = columns.clone();
+      if (below(each, ofTotal) instanceof PhysicalPlan.HashAggregate total
+          && ofTotal[0] == 0
+          && isEndOfTime(total)) {
+        top = factory.repeatedScans().firstRow(factory.edges(total).getFirst());
+        columns[0] = total.calls().getFirst().arguments().getFirst();
+      }
+    }
+    if (!(top instanceof PhysicalPlan.Limit limit
         && limit.tieKeys().isEmpty()
         && limit.offset() == null
         && below(limit.input(), columns) instanceof PhysicalPlan.Sort sort
@@ -69,6 +82,20 @@ final class OuterFirstRows implements Subplans.Firsts {
       outerKeys.add(outer.index());
     }
     return new OuterFirstRows(order, new AskedFirstRows.Wanted(columns, plan.types()), outerKeys);
+  }
+
+  /** Whether an aggregate is just {@code min} or {@code max} of a hypertable's time. */
+  private static boolean isEndOfTime(PhysicalPlan.HashAggregate total) {
+    if (total.calls().size() != 1
+        || total.calls().getFirst().arguments().size() != 1
+        || EdgeRows.sorts(total).size() != 1) {
+      return false;
+    }
+    int column =
+        Pipelines.scanColumn(total.input(), total.calls().getFirst().arguments().getFirst());
+    return column >= 0
+        && Pipelines.scan(total.input()) instanceof PhysicalPlan.TableScan scan
+        && scan.table().isTime(scan.columns().get(column));
   }
 
   /** The plan below projections that only pick columns; {@code columns} become that plan's. */

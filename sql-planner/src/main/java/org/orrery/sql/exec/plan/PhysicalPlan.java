@@ -641,7 +641,9 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Node, GapFill, Modify 
     }
   }
 
-  /** A query behind subqueries whose values it reads as {@link Expr.Parameter#isInit parameters}. */
+  /**
+   * A query behind subqueries whose values it reads as {@link Expr.Parameter#isInit parameters}.
+   */
   record WithInits(List<Expr> values, PhysicalPlan input) implements Node {
     public WithInits {
       values = List.copyOf(values);

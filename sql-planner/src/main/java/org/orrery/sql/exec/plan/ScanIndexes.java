@@ -170,7 +170,7 @@ public record ScanIndexes(
   }
 
   /** These indexes for a scan of which the first rows of each key are enough. */
-  ScanIndexes with(FirstOf first) {
+  public ScanIndexes with(FirstOf first) {
     return new ScanIndexes(
         ofBounds, ofPartial, byFirstColumn, asked, optional, kept, widths, first);
   }

@@ -18,6 +18,7 @@ public final class RepeatedScans {
   private final Operators factory;
   private final IdentityHashMap<PhysicalPlan, RepeatedOrder> orders = new IdentityHashMap<>(1);
   private final IdentityHashMap<PhysicalPlan, RepeatedRanges> ranges = new IdentityHashMap<>(1);
+  private final IdentityHashMap<PhysicalPlan, PhysicalPlan.Limit> limits = new IdentityHashMap<>(0);
   private int keptCount;
 
   public RepeatedScans(Operators factory) {
@@ -34,7 +35,12 @@ public final class RepeatedScans {
     return orders.computeIfAbsent(sort, _ -> RepeatedOrder.ofEdge(sort, factory, this::noteKept));
   }
 
-  /** The same for the scan below filters and projections, if it has bounds. */
+  /** The first row of a sort, as one node for all who ask. */
+  public PhysicalPlan.Limit firstRow(PhysicalPlan.Sort sort) {
+    return limits.computeIfAbsent(sort, _ -> (PhysicalPlan.Limit) Plans.first(sort, 1));
+  }
+
+  /** What the starts of a scan below filters and projections share, if it has bounds. */
   public @Nullable RepeatedRanges ranges(PhysicalPlan plan) {
     PhysicalPlan.TableScan scan = Pipelines.scan(plan);
     return scan == null || scan.bounds().isEmpty()
