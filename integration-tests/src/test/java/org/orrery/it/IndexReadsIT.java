@@ -274,7 +274,8 @@ class IndexReadsIT extends HypertableSession {
     String query = "SELECT v FROM series JOIN devices ON id = device WHERE name = 'd1'";
 
     assertThat(rows("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + query).toString())
-        .contains("InitPlan 1", "on devices (actual rows=1 loops=1)", "device = ANY ((InitPlan 1))");
+        .contains(
+            "InitPlan 1", "on devices (actual rows=1 loops=1)", "device = ANY ((InitPlan 1))");
   }
 
   @Test

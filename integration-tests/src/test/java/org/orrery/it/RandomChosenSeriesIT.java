@@ -25,7 +25,8 @@ class RandomChosenSeriesIT extends DrawnStatements {
       List.of(
           "CREATE TABLE sites (id int PRIMARY KEY, region text)",
           "INSERT INTO sites SELECT g, 'r' || g % 3 FROM generate_series(0, 4) g",
-          "CREATE TABLE devices (id bigint PRIMARY KEY, name varchar(9) UNIQUE, site int, twin int)",
+          "CREATE TABLE devices (id bigint PRIMARY KEY, name varchar(9) UNIQUE, site int, twin"
+              + " int)",
           "INSERT INTO devices SELECT g, nullif('d' || g, 'd5'), nullif(g % 6, 5), nullif(g / 2, 1)"
               + " FROM generate_series(0, 59) g WHERE g <> 10",
           "CREATE TABLE readings (id int NOT NULL, t int NOT NULL, device int NOT NULL, name text,"
@@ -151,8 +152,9 @@ class RandomChosenSeriesIT extends DrawnStatements {
         "SELECT * FROM (SELECT r.id, rank() OVER (PARTITION BY r.device ORDER BY r.t DESC) AS n"
             + " FROM %s) s WHERE n <= 2 ORDER BY 1",
         "SELECT * FROM (SELECT r.id, r.t, lag(r.v) OVER (PARTITION BY r.device ORDER BY r.t, r.id)"
-            + " FROM %s) s WHERE t > 2995 ORDER BY 1",
-        "WITH w AS MATERIALIZED (SELECT r.v FROM %s) SELECT count(*), (SELECT max(v) FROM w) FROM w",
+            + " FROM %s) s WHERE t > 2995 ORDER BY 1, 3",
+        "WITH w AS MATERIALIZED (SELECT r.v FROM %s) SELECT count(*), (SELECT max(v) FROM w) FROM"
+            + " w",
         "SELECT s.id, (SELECT max(r.v) FROM %s AND r.state = s.id) FROM sites s ORDER BY 1",
         "SELECT s.id, count(q.v) FROM sites s LEFT JOIN (SELECT r.state, r.v FROM %s) q"
             + " ON q.state = s.id GROUP BY 1 ORDER BY 1");
@@ -217,13 +219,16 @@ class RandomChosenSeriesIT extends DrawnStatements {
     String first = "%s ORDER BY x.t %s".formatted(from, oneOf("", "DESC"));
     String beyond =
         oneOf("x.t > r.t", "r.t > x.t", "x.t >= r.t", "(x.t, x.id) > (r.t, r.id)", "x.t > r.t + 2");
-    // PostgreSQL runs these for each row, so the slower forms get few rows.
+    // PostgreSQL runs these for each row, so the slower forms get fewer rows.
+    String some = "r.id %% 8 = %d AND ".formatted(random.nextInt(8));
     String few = "r.t NOT BETWEEN 3 AND %d AND r.id %% 3 = 0 AND ".formatted(LAST_TIME - 3);
     return oneOf(
-        "r.t = (SELECT %s(x.t) %s)".formatted(oneOf("min", "max"), from),
-        "(SELECT x.t %s LIMIT 1) = r.t".formatted(first),
-        "r.t IN (SELECT max(x.t) %s)".formatted(from),
-        few + "r.t IN (SELECT x.t %s %s)".formatted(first, oneOf("", "LIMIT 9", "LIMIT 1 OFFSET 2")),
-        "NOT EXISTS (SELECT %s AND %s)".formatted(from, beyond));
+        oneOf("", some, some) + "r.t = (SELECT %s(x.t) %s)".formatted(oneOf("min", "max"), from),
+        some + "(SELECT x.t %s LIMIT 1) = r.t".formatted(first),
+        some + "r.t IN (SELECT max(x.t) %s)".formatted(from),
+        few
+            + "r.t IN (SELECT x.t %s %s)"
+                .formatted(first, oneOf("", "LIMIT 9", "LIMIT 1 OFFSET 2")),
+        some + "NOT EXISTS (SELECT %s AND %s)".formatted(from, beyond));
   }
 }

@@ -146,11 +146,11 @@ final class InitLowering {
 
   /** A subquery with several rows would fail, perhaps without need. */
   private Expr oneValue(Expr value) {
-    return value instanceof Expr.Subquery one
-            && one.kind() == Kind.SCALAR
-            && isShort(one.plan())
-            && Pipelines.scan(unshared(one.plan())) instanceof TableScan scan
-            && scan.isByKey()
+    if (!(value instanceof Expr.Subquery one) || one.kind() != Kind.SCALAR) {
+      return value;
+    }
+    TableScan scan = Pipelines.scan(unshared(one.plan()));
+    return scan != null && scan.isByKey() && isShort(one.plan())
         ? parameter(Kind.SCALAR, one.plan(), one.type())
         : value;
   }

@@ -53,6 +53,9 @@ final class SeriesEnds {
   /** What the subquery's rows satisfy, as conditions of the outer scan. */
   private final List<Expr> shared = new ArrayList<>();
 
+  /** The keys whose NULL lets any row pass, because it is in no series. */
+  private List<Integer> nullable = List.of();
+
   private int time = -1;
   private boolean isLast;
 
@@ -68,11 +71,11 @@ final class SeriesEnds {
 
   /** Whether a condition on a scan is worth lowering for {@link #candidates}. */
   static boolean maySuit(TableScan scan, RexNode condition) {
-    return scan.table().partitioning() != null
-        && condition instanceof RexCall call
-        && (call.isA(SqlKind.NOT) || call.isA(SqlKind.EQUALS)
-            ? Each.any(call.getOperands(), each -> readsAgain(each, scan))
-            : readsAgain(call, scan));
+    if (scan.table().partitioning() == null || !(condition instanceof RexCall call)) {
+      return false;
+    }
+    boolean isAbove = call.isA(SqlKind.NOT) || call.isA(SqlKind.EQUALS);
+    return Each.any(isAbove ? call.getOperands() : List.of(condition), each -> readsAgain(each, scan));
   }
 
   private static boolean readsAgain(RexNode value, TableScan scan) {
@@ -195,10 +198,11 @@ final class SeriesEnds {
     List<Expr> rest = withoutSeries(inner);
     isLast = Each.all(rest, each -> holdsBeyond(each, inner, true));
     mayJoin = rest.size() == 1 && rest.getFirst() instanceof Expr.Call;
+    nullable =
+        Each.kept(keys, key -> !outer.table().columns().get(outer.columns().get(key)).isNotNull());
     return !rest.isEmpty()
         && Each.all(rest, each -> holdsBeyond(each, inner, isLast))
-        // A row with NULL in a key has no series, so nothing is later.
-        && Each.all(keys, key -> outer.table().columns().get(outer.columns().get(key)).isNotNull());
+        && nullable.size() <= 1;
   }
 
   /** The conditions of the inner scan, apart from keys and shared ones, which are noted. */
@@ -306,7 +310,23 @@ final class SeriesEnds {
     if (areFew) {
       estimates.assume(told, seriesCount);
     }
-    return new Candidates(rest.isEmpty() ? told : new PhysicalPlan.Filter(told, and(rest)), areFew);
+    return new Candidates(withNulls(told, rest), areFew);
+  }
+
+  /** The ends that pass further conditions, and all rows that are in no series. */
+  private PhysicalPlan withNulls(TableScan ends, List<Expr> further) {
+    if (nullable.isEmpty()) {
+      return further.isEmpty() ? ends : new PhysicalPlan.Filter(ends, and(further));
+    }
+    var key = new Expr.Input(nullable.getFirst(), outer.columnTypes().get(nullable.getFirst()));
+    var tests = new ArrayList<>(further);
+    tests.addFirst(new Expr.IsNull(key, true));
+    return new PhysicalPlan.Append(
+        List.of(
+            new PhysicalPlan.Filter(ends, and(tests)),
+            new ScanLowering(context).filterFirst(outer, new Expr.IsNull(key, false))),
+        outer.types(),
+        null);
   }
 
   /** Whether an index finds the outer rows by something else than series and time. */

@@ -93,9 +93,8 @@ final class OuterFirstRows implements Subplans.Firsts {
     }
     int column =
         Pipelines.scanColumn(total.input(), total.calls().getFirst().arguments().getFirst());
-    return column >= 0
-        && Pipelines.scan(total.input()) instanceof PhysicalPlan.TableScan scan
-        && scan.table().isTime(scan.columns().get(column));
+    PhysicalPlan.TableScan scan = Pipelines.scan(total.input());
+    return scan != null && column >= 0 && scan.table().isTime(scan.columns().get(column));
   }
 
   /** The plan below projections that only pick columns; {@code columns} become that plan's. */

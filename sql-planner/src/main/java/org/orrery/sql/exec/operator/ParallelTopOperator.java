@@ -1,5 +1,7 @@
 package org.orrery.sql.exec.operator;
 
+import org.orrery.base.list.Each;
+import org.orrery.data.type.ArrayValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -42,6 +44,8 @@ import org.orrery.storage.api.TableAccess;
 final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
   /** Each guess reads the joined tables anew, so they must be so many times smaller. */
   private static final int JOINED_SHARE = 32;
+
+  private static final int MANY_SERIES_MIN = 16;
 
   private final PhysicalPlan.Sort sort;
   private final int rowsWanted;
@@ -133,8 +137,8 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
   /** Each try would repeat a look-up. A serializable transaction would count all rows as read. */
   private boolean mayGuess(PhysicalPlan.TableScan scan) {
     ExecutionContext context = factory.context();
-    return !FewRows.asksForValues(scan)
-        && context.hasTables()
+    return context.hasTables()
+        && (!FewRows.asksForValues(scan) || listsManySeries(scan))
         && (context.isParallelSafe() || scan.table().partitioning() != null)
         && factory.readsTableOf(LastBlocks.ROWS_MIN, scan)
         && scan.indexes().firstOf() == null
@@ -143,6 +147,20 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
         && !Plans.hasSubqueries(scan)
         && Plans.isPure(sort.input())
         && JoinedSizes.readsOnlyTables(sort);
+  }
+
+  /** Whether a hypertable is asked for so many values that their newest rows lie close together. */
+  private boolean listsManySeries(PhysicalPlan.TableScan scan) {
+    return scan.table().partitioning() != null
+        && Each.all(
+            scan.bounds(),
+            each ->
+                !FewRows.isEquality(each)
+                    || (each.comparison() == PhysicalPlan.TableScan.Comparison.ANY
+                        && (each.value() instanceof Expr.Constant
+                            || each.value() instanceof Expr.Parameter)
+                        && factory.expressions().valueOf(each.value()) instanceof byte[] array
+                        && ArrayValue.count(array) >= MANY_SERIES_MIN));
   }
 
   /** A bound lets NULLs pass, although the keys that it leaves out may come before them. */
