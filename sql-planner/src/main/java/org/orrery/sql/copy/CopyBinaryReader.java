@@ -27,9 +27,7 @@ final class CopyBinaryReader extends CopyReader {
       if (buffer.isEnd()) {
         return false;
       }
-      int moved = buffer.more();
-      position -= moved;
-      moved(moved);
+      fetch(false);
     }
     return true;
   }

@@ -98,9 +98,7 @@ final class CopyCsvReader extends CopyReader {
         position = next;
         return true;
       }
-      int moved = buffer.moreOfRow(position);
-      position -= moved;
-      moved(moved);
+      fetch(true);
     }
   }
 

@@ -155,6 +155,21 @@ public abstract class CopyReader {
     target.writeBytes(buffer.data(), rowStarts[row], length);
   }
 
+  /**
+   * Gets more bytes. An error meanwhile, such as the client's CopyFail, names the line that waits.
+   *
+   * @param isScannedAnew whether that line is read from its start again
+   */
+  final void fetch(boolean isScannedAnew) {
+    try {
+      int moved = isScannedAnew ? buffer.moreOfRow(position) : buffer.more();
+      position -= moved;
+      moved(moved);
+    } catch (OrreryException e) {
+      throw line == 0 ? e : e.withContext(contextOf(line));
+    }
+  }
+
   /** CONTEXT of an error in a line. */
   final String contextOf(long number, byte[] text, int start, int end) {
     return contextOf(number) + ": \"" + CopyBuffer.excerpt(text, start, end - start) + "\"";

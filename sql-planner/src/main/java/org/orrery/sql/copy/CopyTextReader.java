@@ -72,14 +72,8 @@ final class CopyTextReader extends CopyReader {
         position = next;
         return true;
       }
-      more();
+      fetch(true);
     }
-  }
-
-  private void more() {
-    int moved = buffer.moreOfRow(position);
-    position -= moved;
-    moved(moved);
   }
 
   /** Scans the row at {@code start} into the columns; the place after it, or INCOMPLETE. */
@@ -292,7 +286,7 @@ final class CopyTextReader extends CopyReader {
         break;
       }
       end -= position;
-      more();
+      fetch(true);
       end += position;
     }
     int start = position;
