@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 enum Lastpoint {
   DISTINCT_ON("lastpoint, DISTINCT ON"),
   JOIN_ON_MAX("lastpoint, join on max"),
+  EQUAL_TO_MAX("lastpoint, = max"),
+  NO_LATER_ROW("lastpoint, NOT EXISTS"),
   LAST("lastpoint, last()");
 
   private final String label;
@@ -25,6 +27,11 @@ enum Lastpoint {
       case JOIN_ON_MAX ->
           "SELECT c.* FROM cpu c JOIN (SELECT tags_id, max(time) AS time FROM cpu GROUP BY tags_id)"
               + " m ON c.tags_id = m.tags_id AND c.time = m.time";
+      case EQUAL_TO_MAX ->
+          "SELECT * FROM cpu c WHERE time = (SELECT max(time) FROM cpu WHERE tags_id = c.tags_id)";
+      case NO_LATER_ROW ->
+          "SELECT * FROM cpu c"
+              + " WHERE NOT EXISTS (SELECT FROM cpu WHERE tags_id = c.tags_id AND time > c.time)";
       case LAST ->
           CpuData.METRICS.stream()
               .map(metric -> "last(" + metric + ", time)")

@@ -22,6 +22,13 @@ enum LiveQuery {
       SELECT id, (SELECT usage_user FROM cpu WHERE tags_id = t.id AND time <= :time
         ORDER BY time DESC LIMIT 1) FROM tags t WHERE id % 10 = 0 ORDER BY id
       """),
+  LAST_SEEN("SELECT id, (SELECT max(time) FROM cpu WHERE tags_id = t.id) FROM tags t ORDER BY id"),
+  STEPS_OF_CHOSEN(
+      """
+      SELECT time, tags_id, usage_user - lag(usage_user) OVER (PARTITION BY tags_id ORDER BY time)
+        FROM cpu JOIN tags t ON t.id = tags_id WHERE t.region = 'eu-west-1'
+        ORDER BY time DESC, tags_id LIMIT 20
+      """),
   NEW_STATEMENT(
       """
       SELECT t.hostname, max(usage_user) AS :name FROM tags t JOIN cpu ON tags_id = t.id

@@ -75,7 +75,8 @@ final class SeriesEnds {
       return false;
     }
     boolean isAbove = call.isA(SqlKind.NOT) || call.isA(SqlKind.EQUALS);
-    return Each.any(isAbove ? call.getOperands() : List.of(condition), each -> readsAgain(each, scan));
+    return Each.any(
+        isAbove ? call.getOperands() : List.of(condition), each -> readsAgain(each, scan));
   }
 
   private static boolean readsAgain(RexNode value, TableScan scan) {

@@ -1,7 +1,5 @@
 package org.orrery.sql.exec.operator;
 
-import org.orrery.base.list.Each;
-import org.orrery.data.type.ArrayValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -10,7 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;

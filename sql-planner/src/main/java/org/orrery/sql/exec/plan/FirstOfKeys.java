@@ -137,7 +137,7 @@ public final class FirstOfKeys {
         || edges.stream().anyMatch(each -> each.column() < 0 || each.column() != edge.column())
         || !(PlanColumns.origin(plan.input(), edge.column()) instanceof Origin(var scan, int time))
         || time != timeOf(scan.table())
-        || isLookup(scan, time)) {
+        || isLookup(withoutKeyBounds(plan, scan), time)) {
       return plan;
     }
     End end = edges.size() == 1 ? End.of(edge.isLast()) : End.BOTH;
@@ -146,6 +146,22 @@ public final class FirstOfKeys {
     return told == null
         ? plan
         : new PhysicalPlan.HashAggregate(told, plan.keys(), plan.groupingSets(), plan.calls());
+  }
+
+  /** A scan without the bounds that only choose some of the groups by their keys. */
+  private static TableScan withoutKeyBounds(PhysicalPlan.HashAggregate groups, TableScan scan) {
+    var bounds = new ArrayList<>(scan.bounds());
+    for (int key : groups.keys()) {
+      Origin origin = PlanColumns.origin(groups.input(), key);
+      bounds.removeIf(
+          bound ->
+              origin != null
+                  && origin.scan().equals(scan)
+                  && origin.position() == bound.column()
+                  && isEquality(bound)
+                  && !scan.table().isTime(bound.column()));
+    }
+    return scan.withBounds(bounds);
   }
 
   /** Where the first element of a sorted aggregate comes from, if its first key is never NULL. */
