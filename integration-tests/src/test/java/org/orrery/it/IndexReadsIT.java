@@ -279,6 +279,16 @@ class IndexReadsIT extends HypertableSession {
   }
 
   @Test
+  void aLookUpOfSeriesIsNeitherSideOfTheJoinAboveIt() throws SQLException {
+    String query =
+        "SELECT kind FROM series JOIN notes ON id = v"
+            + " WHERE device = (SELECT id FROM devices WHERE name = 'd1')";
+
+    assertThat(rows("EXPLAIN (FORMAT YAML) " + query).toString())
+        .containsSubsequence("\"InitPlan\"", "\"Outer\"", "\"Inner\"");
+  }
+
+  @Test
   void aPlanShowsValuesAndNotTheirKeys() throws SQLException {
     assertThat(rows("EXPLAIN SELECT * FROM posts WHERE path BETWEEN '{7}' AND '{8}'").toString())
         .contains("Index Cond: ((path >= '{7}'::integer[]) AND (path <= '{8}'::integer[]))");

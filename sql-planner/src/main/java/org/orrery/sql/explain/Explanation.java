@@ -183,10 +183,16 @@ public final class Explanation {
       all.put("Nodes", figures.nodes(node));
     }
     List<Object> inputs = new ArrayList<>();
+    int sideCount = 0;
     for (PlanNode input : node.inputs()) {
-      boolean isSecond = inputs.size() == 1 && node.facts().containsKey("Join Type");
-      String of = isSecond ? "Inner" : input.chunk() != null ? "Member" : "Outer";
-      inputs.add(structure(input, input.subplan() != null ? "SubPlan" : of));
+      String subplan = input.subplan();
+      if (subplan != null) {
+        inputs.add(
+            structure(input, subplan.startsWith(PlanNames.INIT) ? PlanNames.INIT : "SubPlan"));
+        continue;
+      }
+      boolean isSecond = sideCount++ == 1 && node.facts().containsKey("Join Type");
+      inputs.add(structure(input, isSecond ? "Inner" : input.chunk() != null ? "Member" : "Outer"));
     }
     if (!inputs.isEmpty()) {
       all.put("Plans", inputs);

@@ -32,6 +32,8 @@ import org.orrery.sql.parser.deparse.Deparser;
  * further scans of a relation are numbered, as PostgreSQL numbers them: {@code t}, {@code t_1}.
  */
 final class PlanNames {
+  /** What a subquery is called that runs before the plan. */
+  static final String INIT = "InitPlan";
 
   private final Catalog catalog;
   private final ExprText expressions;
@@ -148,9 +150,9 @@ final class PlanNames {
     return subplans.getOrDefault(subquery.plan(), "SubPlan");
   }
 
-  /** The name of a subquery that runs before the plan. */
+  /** Such as {@code InitPlan 1}. */
   static String init(int place) {
-    return "InitPlan " + (place + 1);
+    return INIT + " " + (place + 1);
   }
 
   /** The text of a value of a row around. */

@@ -224,6 +224,10 @@ final class SeriesEnds {
     }
     var call = (Expr.Call) condition;
     boolean isInnerFirst = Pipelines.input(call.arguments().getFirst()) >= 0;
+    // A cast that keeps the bytes may have another order, as one to oid has.
+    if (call.arguments().getFirst().type() != outer.columnTypes().get(column)) {
+      return false;
+    }
     time = column;
     return switch (context.ordering(call.function())) {
       case GREATER, GREATER_OR_EQUAL -> isInnerFirst == isAfter;
