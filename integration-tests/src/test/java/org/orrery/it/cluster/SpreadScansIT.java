@@ -283,6 +283,19 @@ class SpreadScansIT {
   }
 
   @Test
+  void theKeysOfChosenSeriesTravel() throws SQLException {
+    CLUSTER.awaitWhole();
+    String query =
+        "SELECT device, sum(value) FROM readings JOIN devices d ON d.id = device"
+            + " WHERE site <> 'site 3' GROUP BY 1 ORDER BY 1";
+    try (Connection session = connect()) {
+      assertThat(explain(session, AT_ONCE, query)).contains("InitPlan 1");
+      awaitHelp(session, query);
+      assertSameAnswers(session, query);
+    }
+  }
+
+  @Test
   void tablesTravelOnlyIfThatIsSoonDone() throws SQLException {
     CLUSTER.awaitWhole();
     String join = "SELECT sum(n) FROM readings LEFT JOIN generate_series(1, %d) n ON n = id";
