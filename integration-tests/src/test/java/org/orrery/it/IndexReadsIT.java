@@ -254,7 +254,7 @@ class IndexReadsIT extends HypertableSession {
   @ValueSource(
       strings = {
         "SELECT max(t) FROM series JOIN devices ON id = device WHERE name = 'd1' AND v > 70",
-        "SELECT * FROM series WHERE device IN (SELECT id FROM devices WHERE name ~ 'd[01]')"
+        "SELECT * FROM series WHERE device IN (SELECT id FROM devices WHERE name < 'd2')"
             + " ORDER BY device, t DESC LIMIT 5",
         "SELECT DISTINCT ON (device) * FROM series"
             + " WHERE device = ANY (ARRAY(SELECT id FROM devices)) ORDER BY device, t DESC",

@@ -99,8 +99,6 @@ public final class Failures {
           Expr.In _ ->
           true;
       case Expr.ArrayOf array -> !array.isNested();
-      case Expr.Call call when isMatch(call.function()) ->
-          Exprs.inputs(call.arguments().getLast()).isEmpty();
       default -> {
         FunctionDef function = Exprs.called(node);
         yield function != null && Oids.isBuiltIn(function.oid()) && isTotal(function);
@@ -120,12 +118,9 @@ public final class Failures {
 
   private static boolean isMatch(RexCall call) {
     return call.getOperator() instanceof PgOperator operator
-        && isMatch(operator.function())
+        && operator.function().schema().equals("pg_catalog")
+        && MATCHES.contains(operator.function().name())
         && !RexUtil.containsInputRef(call.getOperands().getLast());
-  }
-
-  private static boolean isMatch(FunctionDef function) {
-    return function.schema().equals("pg_catalog") && MATCHES.contains(function.name());
   }
 
   /** Whether a call, apart from its operands, neither fails nor shows its arguments. */
