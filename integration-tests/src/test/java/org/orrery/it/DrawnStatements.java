@@ -22,8 +22,13 @@ abstract class DrawnStatements extends SideBySide {
 
   /** Both servers give the same rows in the same order. */
   final void assertSameRows(String query) throws SQLException {
-    assertThat(RowSet.of(ours(), query).rows())
-        .as("-Dorrery.seed=%d: %s", SEED, query)
-        .isEqualTo(RowSet.of(theirs(), query).rows());
+    String drawn = "-Dorrery.seed=%d: %s".formatted(SEED, query);
+    try {
+      assertThat(RowSet.of(ours(), query).rows())
+          .as("%s", drawn)
+          .isEqualTo(RowSet.of(theirs(), query).rows());
+    } catch (SQLException e) {
+      throw new SQLException(drawn, e.getSQLState(), e);
+    }
   }
 }

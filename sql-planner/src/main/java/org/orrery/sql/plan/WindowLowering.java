@@ -90,7 +90,9 @@ final class WindowLowering {
               ? List.<Integer>of()
               : window.calls().get(read - columns.size()).arguments()) {
         RexNode value = columns.get(column);
-        if (RexUtil.isDeterministic(value)
+        // A constant stays one: the list of IN may hold nothing else.
+        if (RexUtil.containsInputRef(value)
+            && RexUtil.isDeterministic(value)
             && !Effects.has(value)
             && !SubqueryFinder.hasSubquery(value)
             && keepsPlaces(value, columns)) {

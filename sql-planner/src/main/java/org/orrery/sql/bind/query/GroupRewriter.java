@@ -20,6 +20,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Namespace;
@@ -63,7 +64,8 @@ final class GroupRewriter extends RexShuttle {
   }
 
   private @Nullable RexNode key(RexNode expression) {
-    int key = groups.find(expression);
+    // A constant stays one although a key equals it: the list of IN may hold nothing else.
+    int key = Folding.isConstant(expression) ? -1 : groups.find(expression);
     if (key < 0) {
       return null;
     }
