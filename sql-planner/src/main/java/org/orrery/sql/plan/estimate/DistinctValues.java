@@ -1,11 +1,14 @@
 package org.orrery.sql.plan.estimate;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -20,8 +23,10 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.rows.KeyTable;
+import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;
@@ -48,6 +53,11 @@ public final class DistinctValues {
 
   private static final int BLOCKS_MAX = 32;
   private static final int CHUNKS_MAX = 8;
+
+  /** So many series are looked up, if a hypertable has so many ranges of time. */
+  private static final int PROBES = 16;
+
+  private static final int RANGES_MIN = 4;
 
   /** A sample of long values ends early. */
   private static final long SAMPLE_BYTES_MAX = 4L << 20;
@@ -162,7 +172,10 @@ public final class DistinctValues {
           }
         }
       }
-      return sample.count(rows, isTime(table, column) ? share(splits, starts) : 1);
+      Count count = sample.count(rows, isTime(table, column) ? share(splits, starts) : 1);
+      return sample instanceof Values values && isSeries(table, column)
+          ? ofSeries(count, values, request, splits)
+          : count;
     } catch (OrreryException e) {
       // A damaged block must not fail a query that does not read it. A query that reads it reports
       // the damage.
@@ -178,6 +191,66 @@ public final class DistinctValues {
   private static boolean isTime(TableSchema table, int column) {
     TableSchema.Partitioning partitioning = table.partitioning();
     return partitioning != null && table.indexOf(partitioning.timeColumnId()) == column;
+  }
+
+  private static boolean isSeries(TableSchema table, int column) {
+    return table.partitioning() != null
+        && !table.sortColumnIds().isEmpty()
+        && table.indexOf(table.sortColumnIds().getFirst()) == column
+        && !isTime(table, column);
+  }
+
+  /**
+   * A count of the column that a hypertable's segments are sorted by. The sample meets other series
+   * in each chunk, so it takes each for one that is only there. This looks some of them up in two
+   * far ranges of time: series that last are no more than one range has.
+   */
+  private Count ofSeries(Count count, Values sample, ScanRequest request, List<Split> splits) {
+    var byStart = new TreeMap<Long, List<Split>>();
+    splits.forEach(
+        each ->
+            byStart.computeIfAbsent(each.chunk().rangeStart(), _ -> new ArrayList<>()).add(each));
+    List<List<Split>> ranges = List.copyOf(byStart.values());
+    double rowsMax =
+        ranges.stream()
+            .mapToDouble(each -> each.stream().mapToLong(Split::rowsEstimate).sum())
+            .max()
+            .orElse(0);
+    double ofRange = sample.atMostIn(rowsMax);
+    List<Object> probes = sample.some(PROBES);
+    if (ranges.size() < RANGES_MIN || 2 * ofRange > count.values || probes.isEmpty()) {
+      return count;
+    }
+    long early = ranges.get(ranges.size() / 4).getFirst().chunk().rangeStart();
+    long late = ranges.get(ranges.size() * 3 / 4 - 1).getFirst().chunk().rangeStart();
+    double found = 0;
+    for (Object value : probes) {
+      found +=
+          has(request, value, byStart.get(early)) && has(request, value, byStart.get(late)) ? 1 : 0;
+    }
+    double lasting = found / probes.size();
+    return new Count(lasting * ofRange + (1 - lasting) * count.values, count.nullShare, count.rows);
+  }
+
+  private boolean has(ScanRequest all, Object value, List<Split> splits) {
+    int column = all.columns()[0];
+    List<ColumnRange> equal = List.of(new ColumnRange(column, value, value));
+    List<Long> chunks = splits.stream().map(each -> each.chunk().chunkId()).distinct().toList();
+    var request = new ScanRequest(all.schema(), all.columns(), all.snapshot(), equal, chunks);
+    for (Split split : tables.splits(request)) {
+      try (ScanCursor cursor = tables.open(request, split)) {
+        while (cursor.next()) {
+          Vector values = cursor.column(0);
+          int[] visible = cursor.visible();
+          for (int i = 0; i < cursor.visibleCount(); i++) {
+            if (Objects.deepEquals(value, values.get(visible == null ? i : visible[i]))) {
+              return true;
+            }
+          }
+        }
+      }
+    }
+    return false;
   }
 
   /** The share of all rows that is in chunks which begin at some times. */
@@ -299,6 +372,23 @@ public final class DistinctValues {
     public Count count(double rows, double share) {
       return new Count(
           estimate(rows * share) / share, (double) nullCount / Math.max(1, rowCount), rows);
+    }
+
+    /** The values that so many rows have if none is in two blocks. */
+    double atMostIn(double rows) {
+      return Arrays.stream(blockCounts).sum() * rows / Math.max(1, rowCount);
+    }
+
+    /** Up to so many values from all over the sample. */
+    List<Object> some(int count) {
+      var some = new ArrayList<Object>();
+      for (int at = 0; at < values.count(); at += Math.ceilDiv(values.count(), count)) {
+        Object value = values.keys().columnOf(at, 0).get(RowStore.positionOf(at));
+        if (value != null) {
+          some.add(value);
+        }
+      }
+      return some;
     }
 
     private double estimate(double rows) {
