@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Few rows are read for a range or an order of an indexed column, whatever its type. */
@@ -38,6 +39,9 @@ class IndexReadsIT extends HypertableSession {
         "INSERT INTO series SELECT i, i % 2, i % 77 FROM generate_series(0, 139999) i",
         "CREATE TABLE devices (id int PRIMARY KEY, name text UNIQUE)",
         "INSERT INTO devices SELECT i, 'd' || i FROM generate_series(0, 9) i",
+        "CREATE VIEW named AS SELECT t, device, name, v FROM series JOIN devices ON id = device",
+        "CREATE VIEW steps AS SELECT t, device, name,"
+            + " v - lag(v) OVER (PARTITION BY device ORDER BY t) AS step FROM named",
         "CREATE TABLE names (name text COLLATE \"de-x-icu\" PRIMARY KEY, shelf int, slug text"
             + " COLLATE \"de-x-icu\", nick text, labels jsonb UNIQUE, span numrange)",
         "INSERT INTO names SELECT md5(i::text), i % 3, md5(i || 's'), md5(i || 'n'),"
@@ -267,6 +271,72 @@ class IndexReadsIT extends HypertableSession {
       })
   void chosenSeriesAndTheirEndsAreNotReadWhole(String query) throws SQLException {
     assertThat(rowsRead("series", query)).isBetween(1L, ROWS / 3L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM named ORDER BY name, t DESC LIMIT 5",
+        "SELECT * FROM steps ORDER BY t DESC LIMIT 5",
+        "SELECT * FROM steps WHERE t > 139000",
+        "SELECT * FROM steps WHERE name ~ '1' AND t BETWEEN 500 AND 600",
+        "SELECT DISTINCT ON (name) * FROM steps ORDER BY name, t DESC",
+        "SELECT device, last(step, t) FROM steps GROUP BY 1",
+        "SELECT (array_agg(v ORDER BY t DESC))[1:3] FROM series GROUP BY device",
+        "SELECT DISTINCT name, first_value(v) OVER (PARTITION BY name ORDER BY t DESC) FROM named",
+        "SELECT * FROM (SELECT t, max(t) OVER (PARTITION BY device) FROM series) s WHERE t = max",
+        "SELECT * FROM (SELECT v, dense_rank() OVER (PARTITION BY name ORDER BY t DESC) AS n"
+            + " FROM named) s WHERE n IN (1, 2)",
+        "SELECT * FROM (SELECT row_number() OVER (PARTITION BY device ORDER BY t DESC) AS n,"
+            + " lag(v, 2) OVER (PARTITION BY device ORDER BY t) FROM series) s WHERE 3 >= n",
+        "WITH s AS (SELECT device, v, rank() OVER (PARTITION BY device ORDER BY t DESC) FROM"
+            + " series) SELECT * FROM s a JOIN s b USING (device) WHERE a.rank = 1 AND b.rank = 2"
+      })
+  void joinsAndWindowsDoNotHideTheEndsOfSeries(String query) throws SQLException {
+    assertThat(rowsRead("series", query)).isBetween(1L, ROWS / 3L);
+  }
+
+  @Test
+  void aDevicesNameNarrowsTheWindowOfItsSeries() throws SQLException {
+    assertThat(rowsRead("series", "SELECT sum(step) FROM steps WHERE name = 'd7'")).isZero();
+  }
+
+  @Test
+  void aLimitThatIsNullGivesAllRowsOfTheSeries() throws SQLException {
+    execute("PREPARE page (int) AS SELECT t FROM steps ORDER BY device, t DESC LIMIT $1");
+
+    assertThat(rows("EXECUTE page (1)")).containsExactly(List.of("139998"));
+    assertThat(rows("EXECUTE page (NULL)")).hasSize(140_000);
+    assertFails("2201W", "LIMIT must not be negative", "EXECUTE page (-1)");
+  }
+
+  @Test
+  void aWrongPatternOfSeriesThatNoRowAsksForIsNoError() throws SQLException {
+    execute(
+        "PREPARE newest (bool, text) AS SELECT CASE WHEN $1 THEN (SELECT max(t) FROM series WHERE"
+            + " device IN (SELECT id FROM devices WHERE name ~ $2)) ELSE 0 END FROM devices"
+            + " WHERE id = 1");
+
+    assertThat(number("EXECUTE newest (false, '(')")).isZero();
+    assertFails("2201B", "invalid regular expression", "EXECUTE newest (true, '(')");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fleet, device, 1000", "pods, hashint4(device * 10 + t / 100), 4000"})
+  void aSeriesCountsOnceHoweverManyChunksHaveIt(String table, String name, int count)
+      throws SQLException {
+    execute(
+        "CREATE TABLE %s (t int NOT NULL, device int)".formatted(table),
+        "SELECT create_hypertable('%s', by_range('t', 100))".formatted(table),
+        "CREATE INDEX ON %s (device, t)".formatted(table),
+        "INSERT INTO %s SELECT t, %s FROM generate_series(0, 399) t, generate_series(1, 1000) device"
+            .formatted(table, name),
+        "CHECKPOINT");
+
+    String plan =
+        rows("EXPLAIN SELECT count(*) FROM %s GROUP BY device".formatted(table)).toString();
+    assertThat(Integer.parseInt(plan.replaceFirst("(?s).*? rows=(\\d+).*", "$1")))
+        .isBetween(count * 2 / 3, count * 3 / 2);
   }
 
   @Test

@@ -29,6 +29,18 @@ enum LiveQuery {
         FROM cpu JOIN tags t ON t.id = tags_id WHERE t.region = 'eu-west-1'
         ORDER BY time DESC, tags_id LIMIT 20
       """),
+  NEWEST_STEPS(
+      """
+      SELECT DISTINCT ON (tags_id) tags_id,
+          usage_user - lag(usage_user) OVER (PARTITION BY tags_id ORDER BY time)
+        FROM cpu ORDER BY tags_id, time DESC
+      """),
+  LAST_THREE_BY_NAME(
+      """
+      SELECT hostname, time, usage_user FROM (SELECT t.hostname, time, usage_user,
+          row_number() OVER (PARTITION BY t.hostname ORDER BY time DESC) AS n
+        FROM cpu JOIN tags t ON t.id = tags_id) s WHERE n <= 3 ORDER BY 1, 2
+      """),
   NEW_STATEMENT(
       """
       SELECT t.hostname, max(usage_user) AS :name FROM tags t JOIN cpu ON tags_id = t.id

@@ -237,9 +237,10 @@ final class AggregateLowering {
       }
       sets.add(List.copyOf(places));
     }
-    return FirstOfKeys.of(
+    var groups =
         new PhysicalPlan.HashAggregate(
-            input.plan(), keys, sets, Each.mapped(calls, call -> call(call, input, inputTypes))));
+            input.plan(), keys, sets, Each.mapped(calls, call -> call(call, input, inputTypes)));
+    return FirstOfKeys.of(FirstOfSeries.of(EdgeWindows.of(groups), context));
   }
 
   private org.orrery.sql.exec.plan.AggregateCall call(

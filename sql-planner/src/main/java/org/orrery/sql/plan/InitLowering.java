@@ -1,7 +1,11 @@
 package org.orrery.sql.plan;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.BinaryOperator;
 import java.util.function.IntPredicate;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.plan.estimate.RowEstimates;
@@ -85,47 +90,57 @@ final class InitLowering {
   }
 
   /**
-   * The same for an inner join by a unique key, if nothing else of the small table is read.
+   * An inner join with a narrowed input; null unless that suits a list. The join itself is left out
+   * if its key is unique, and nothing else of the small table is read.
    *
    * @param isNeeded is asked about the join's logical columns
+   * @param join makes the join of a left and a right input
    */
   @Nullable Lowered join(
-      Lowered left, Lowered right, JoinCondition condition, IntPredicate isNeeded) {
+      Lowered left,
+      Lowered right,
+      JoinCondition condition,
+      IntPredicate isNeeded,
+      BinaryOperator<Lowered> join) {
     JoinCondition.Keys keys = onlyKey(condition);
     if (keys == null) {
       return null;
     }
-    boolean isLeft = hypertable(left.plan()) != null;
+    boolean isLeft = !readsSmallTables(left.plan());
     Lowered rows = isLeft ? left : right;
     Lowered partners = isLeft ? right : left;
     Expr column = (isLeft ? keys.left() : keys.right()).getFirst();
     Expr key = (isLeft ? keys.right() : keys.left()).getFirst();
     int first = isLeft ? left.columns().length : 0;
     var places = new int[partners.columns().length];
+    boolean isRead = !isUnique(partners.plan(), Pipelines.input(key));
     for (int i = 0; i < places.length; i++) {
       boolean isKey = key instanceof Expr.Input input && partners.columns()[i] == input.index();
       places[i] =
           isKey && column instanceof Expr.Input(int index, var type) && type == key.type()
               ? index
               : Lowered.ABSENT;
-      if (places[i] == Lowered.ABSENT && isNeeded.test(first + i)) {
-        return null;
-      }
+      isRead |= places[i] == Lowered.ABSENT && isNeeded.test(first + i);
     }
-    Lowered found =
-        isUnique(partners.plan(), Pipelines.input(key))
-            ? narrowed(rows, column, partners.plan(), key)
-            : null;
+    // A join hands its keys to one scan in time, but the parts of a union are searched before.
+    boolean isWorth = !isRead || KeySources.of(rows.plan(), Pipelines.input(column)).size() > 1;
+    Lowered found = isWorth ? narrowed(rows, column, partners.plan(), key) : null;
+    if (found == null) {
+      return null;
+    }
+    if (isRead) {
+      Lowered pairs = isLeft ? join.apply(found, right) : join.apply(left, found);
+      context.estimates().assume(pairs.plan(), context.estimates().rows(found.plan()));
+      return pairs;
+    }
     int[] own = rows.columns();
-    return found == null
-        ? null
-        : new Lowered(
-            found.plan(), JoinLowering.columns(isLeft ? own : places, 0, isLeft ? places : own, 0));
+    return new Lowered(
+        found.plan(), JoinLowering.columns(isLeft ? own : places, 0, isLeft ? places : own, 0));
   }
 
   /** A condition on a hypertable with parameters for its arrays and values of such look-ups. */
   Expr withParameters(Expr condition, PhysicalPlan rows) {
-    if (!isAllowed || !(rows instanceof TableScan scan) || hypertable(scan) == null) {
+    if (!isAllowed || !(rows instanceof TableScan scan) || !isHypertable(scan)) {
       return condition;
     }
     return switch (condition) {
@@ -167,19 +182,17 @@ final class InitLowering {
 
   /** The rows whose column has a partner's key; null unless that suits a list. */
   private @Nullable Lowered narrowed(Lowered rows, Expr column, PhysicalPlan partners, Expr key) {
-    TableScan scan = hypertable(rows.plan());
-    int place = Pipelines.input(column);
-    int scanned = scan == null || place < 0 ? -1 : Pipelines.scanColumn(rows.plan(), place);
-    if (scan == null || scanned < 0 || Pipelines.input(key) < 0) {
+    int place = Pipelines.input(key);
+    List<KeySources.Source> sources =
+        place < 0 ? List.of() : KeySources.of(rows.plan(), Pipelines.input(column));
+    if (sources.isEmpty()) {
       return null;
     }
-    var series = new Expr.Input(scanned, scan.columnTypes().get(scanned));
-    var listed = new Expr.Input(Pipelines.input(key), partners.types().get(Pipelines.input(key)));
+    var listed = new Expr.Input(place, partners.types().get(place));
     SqlType array = BuiltinTypes.arrayOf(listed.type());
     if (array == null
-        || !isSeries(scan, series)
-        || !keepsEnds(scan, scan.columns().get(scanned))
-        || !ScanOrder.isSame(series.type(), listed.type())
+        || !Each.all(sources, each -> takesList(each, listed.type()))
+        || !isOfSourcesAlone(rows.plan())
         || !isShort(partners)
         || !Plans.has(partners, node -> node instanceof TableScan each && each.filter() != null)
         || !Plans.isPure(rows.plan())) {
@@ -187,19 +200,63 @@ final class InitLowering {
     }
     RowEstimates estimates = context.estimates();
     double share =
-        estimates.rows(partners)
-            * estimates.equalShare(rows.plan(), List.of(column), partners, List.of(key));
+        Math.min(
+            1,
+            estimates.rows(partners)
+                * estimates.equalShare(rows.plan(), List.of(column), partners, List.of(key)));
     Expr list = parameter(Kind.ARRAY, new PhysicalPlan.Project(partners, List.of(listed)), array);
-    FunctionDef equality = context.comparison("=", series.type(), listed.type());
-    TableScan found = scans.filterFirst(scan, context.quantified(series, list, equality, false));
-    estimates.assume(found, Math.max(1, estimates.rows(scan) * Math.min(1, share)));
-    return rows.over(Pipelines.with(rows.plan(), found));
+    return rows.over(withList(rows.plan(), new ArrayDeque<>(sources), list, share));
   }
 
-  /** The scan of a hypertable below filters and projections; else null. */
-  private static @Nullable TableScan hypertable(PhysicalPlan plan) {
-    TableScan scan = Pipelines.scan(plan);
-    return scan != null && scan.table().partitioning() != null && !scan.withRowIds() ? scan : null;
+  /** Whether a plan with sources has no other scans, and no parts that are chosen by their keys. */
+  private static boolean isOfSourcesAlone(PhysicalPlan plan) {
+    boolean isPlain =
+        switch (plan) {
+          case HashJoin _, PhysicalPlan.NestedLoop _, PhysicalPlan.ProjectSet _ -> false;
+          case PhysicalPlan.Append union -> union.choice() == null;
+          default -> true;
+        };
+    return isPlain && Each.all(Plans.inputs(plan), InitLowering::isOfSourcesAlone);
+  }
+
+  /** A plan whose scans, which are the sources in their order, compare with a list. */
+  private PhysicalPlan withList(
+      PhysicalPlan plan, Queue<KeySources.Source> sources, Expr list, double share) {
+    PhysicalPlan found =
+        switch (plan) {
+          case TableScan scan -> {
+            int column = sources.remove().column();
+            var series = new Expr.Input(column, scan.columnTypes().get(column));
+            SqlType type = Objects.requireNonNull(list.type().element());
+            FunctionDef equality = context.comparison("=", series.type(), type);
+            yield scans.filterFirst(scan, context.quantified(series, list, equality, false));
+          }
+          case PhysicalPlan.Append union ->
+              new PhysicalPlan.Append(
+                  Each.mapped(union.inputs(), each -> withList(each, sources, list, share)),
+                  union.types(),
+                  null);
+          default ->
+              Plans.withInput(plan, withList(Plans.inputs(plan).getFirst(), sources, list, share));
+        };
+    context.estimates().assume(found, Math.max(1, context.estimates().rows(plan) * share));
+    return found;
+  }
+
+  /** Whether a source is a hypertable's series, which can be compared with keys of a type. */
+  private static boolean takesList(KeySources.Source source, SqlType type) {
+    if (!(source.scan() instanceof TableScan scan) || !isHypertable(scan)) {
+      return false;
+    }
+    var series = new Expr.Input(source.column(), scan.columnTypes().get(source.column()));
+    return isSeries(scan, series)
+        && keepsEnds(scan, scan.columns().get(source.column()))
+        && scan.indexes().asked().window() == null
+        && ScanOrder.isSame(series.type(), type);
+  }
+
+  private static boolean isHypertable(TableScan scan) {
+    return scan.table().partitioning() != null && !scan.withRowIds();
   }
 
   /** Whether a value is a column of a scan that may name series. */

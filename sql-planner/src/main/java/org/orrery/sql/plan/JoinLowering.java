@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -110,8 +111,9 @@ final class JoinLowering {
       return early;
     }
     JoinCondition condition = condition(left, right, conjuncts);
-    Lowered listed = plans.inits().join(left, right, condition, isNeeded);
-    return listed == null ? join(JoinKind.INNER, left, right, condition) : listed;
+    BinaryOperator<Lowered> plain = (a, b) -> join(JoinKind.INNER, a, b, condition);
+    Lowered listed = plans.inits().join(left, right, condition, isNeeded, plain);
+    return listed == null ? plain.apply(left, right) : listed;
   }
 
   /** The right input's columns among a join's columns. */

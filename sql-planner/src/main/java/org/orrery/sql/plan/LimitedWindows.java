@@ -7,9 +7,8 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
-import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.top.LeadingRows;
 import org.orrery.sql.exec.top.WindowEnds;
 import org.orrery.sql.function.FunctionDef;
@@ -30,11 +29,11 @@ final class LimitedWindows {
   private LimitedWindows() {}
 
   /** The limit, with a second limit below its window where that gives the same rows. */
-  static PhysicalPlan of(PhysicalPlan.Limit limit) {
+  static PhysicalPlan of(PhysicalPlan.Limit limit, PlanContext context) {
     Expr count = rowsNeeded(limit);
     PhysicalPlan input = count == null ? null : WindowEnds.first(limit.input(), List.of(), count);
     return input == null
-        ? limit
+        ? FirstOfSeries.of(limit, context)
         : new PhysicalPlan.Limit(input, limit.offset(), limit.fetch(), limit.tieKeys());
   }
 
@@ -44,40 +43,56 @@ final class LimitedWindows {
       return input;
     }
     for (Expr conjunct : Exprs.conjuncts(condition)) {
-      if (conjunct instanceof Expr.Call(FunctionDef function, List<Expr> sides, var _)
-          && sides.size() == 2
-          && isCounter(window, sides.getFirst())
-          && Exprs.isKnownAtStart(sides.getLast())
-          && isGiven(sides.getLast())
-          && ScanOrder.isSame(BuiltinTypes.INT8, sides.getLast().type())
-          && isUpperBound(context.ordering(function))) {
-        Expr last = new Expr.Relabel(sides.getLast(), BuiltinTypes.INT8);
-        Expr none = new Expr.Constant(0L, BuiltinTypes.INT8);
-        FunctionDef less = context.comparison("<", BuiltinTypes.INT8, BuiltinTypes.INT8);
-        var positive =
-            new Expr.Case.When(new Expr.Call(less, List.of(none, last), BuiltinTypes.BOOL), last);
-        var count = new Expr.Case(List.of(positive), none, BuiltinTypes.INT8);
-        boolean isDense = function(window, sides.getFirst()) == WindowFunction.DENSE_RANK;
-        if (!window.partition().isEmpty()
-            && (window.calls().size() == 1 || hasFewAhead(window))
-            && hasManyLosers(window, context.estimates())) {
-          FunctionDef atMost = context.comparison("<=", BuiltinTypes.INT8, BuiltinTypes.INT8);
-          var test = new Expr.Call(atMost, List.of(sides.getFirst(), count), BuiltinTypes.BOOL);
-          var first =
-              new PhysicalPlan.Window(
-                  window.input(),
-                  window.partition(),
-                  window.order(),
-                  window.calls(),
-                  new PhysicalPlan.Window.First(count, test));
-          // Later rows have wrong results, on which another condition might fail.
-          boolean isGuarded = window.calls().size() > 1 && Exprs.conjuncts(condition).size() > 1;
-          return isGuarded ? new PhysicalPlan.Filter(first, conjunct) : first;
-        }
-        return Objects.requireNonNullElse(WindowEnds.upToRank(window, count, isDense), input);
+      PhysicalPlan bounded = upToBound(conjunct, condition, window, context);
+      bounded = bounded == null ? EdgeWindows.below(conjunct, window, context) : bounded;
+      if (bounded != null) {
+        return bounded;
       }
     }
     return WindowRanges.below(condition, window, context);
+  }
+
+  /** Null unless a conjunct bounds the numbers that the window, or one right below, gives. */
+  private static @Nullable PhysicalPlan upToBound(
+      Expr conjunct, Expr condition, PhysicalPlan.Window top, PlanContext context) {
+    RankBound bound = RankBound.of(conjunct, context);
+    if (bound == null) {
+      return null;
+    }
+    Expr.Input counter = bound.counter();
+    PhysicalPlan.Window ranking = computing(top, counter.index());
+    if (!isCounter(ranking, counter)) {
+      return null;
+    }
+    Expr count = bound.count().value();
+    if (counter.index() < top.input().types().size()) {
+      return FirstOfSeries.upToRank(top, ranking, bound.count(), context);
+    }
+    if (top.partition().isEmpty()
+        || (top.calls().size() > 1 && !hasFewAhead(top))
+        || !hasManyLosers(top, context.estimates())) {
+      return Objects.requireNonNullElse(
+          WindowEnds.upToRank(top, count, isDense(top, counter)), top);
+    }
+    FunctionDef atMost = context.comparison("<=", BuiltinTypes.INT8, BuiltinTypes.INT8);
+    var test = new Expr.Call(atMost, List.of(counter, count), BuiltinTypes.BOOL);
+    var first =
+        new PhysicalPlan.Window(
+            FirstOfSeries.inputOf(top, bound.count(), context),
+            top.partition(),
+            top.order(),
+            top.calls(),
+            new PhysicalPlan.Window.First(count, test));
+    // Later rows have wrong results, on which another condition might fail.
+    boolean isGuarded = top.calls().size() > 1 && Exprs.conjuncts(condition).size() > 1;
+    return isGuarded ? new PhysicalPlan.Filter(first, conjunct) : first;
+  }
+
+  /** The window that computes a column, among those that lie on each other; else the lowest. */
+  private static PhysicalPlan.Window computing(PhysicalPlan.Window window, int column) {
+    return window.input() instanceof PhysicalPlan.Window below && column < below.types().size()
+        ? computing(below, column)
+        : window;
   }
 
   /** Whether a first row, and those that calls read after it, can be picked before a sort. */
@@ -95,29 +110,24 @@ final class LimitedWindows {
         && !estimates.areNearlyUnique(window.input(), keys);
   }
 
-  private static boolean isUpperBound(@Nullable Comparison comparison) {
-    return comparison == Comparison.LESS
-        || comparison == Comparison.LESS_OR_EQUAL
-        || comparison == Comparison.EQUAL;
-  }
-
   /** Whether a column of a window counts its rows, or its sets of peers. */
-  private static boolean isCounter(PhysicalPlan.Window window, Expr column) {
-    WindowFunction function = function(window, column);
-    return function == WindowFunction.ROW_NUMBER
-        || function == WindowFunction.RANK
-        || function == WindowFunction.DENSE_RANK;
+  private static boolean isCounter(PhysicalPlan.Window window, Expr.Input column) {
+    int call = column.index() - window.input().types().size();
+    return call >= 0 && isCounter(window.calls().get(call).function());
   }
 
-  /** The window function that computes a column; null for aggregates and other columns. */
-  private static @Nullable WindowFunction function(PhysicalPlan.Window window, Expr column) {
-    int width = window.input().types().size();
-    return column instanceof Expr.Input(int index, var _)
-            && index >= width
-            && window.calls().get(index - width).function().implementation()
-                instanceof Implementation.Window(var function)
-        ? function
-        : null;
+  /** Whether a function of windows is such. */
+  static boolean isCounter(FunctionDef function) {
+    return function.implementation() instanceof Implementation.Window(var kind)
+        && (kind == WindowFunction.ROW_NUMBER
+            || kind == WindowFunction.RANK
+            || kind == WindowFunction.DENSE_RANK);
+  }
+
+  private static boolean isDense(PhysicalPlan.Window window, Expr.Input counter) {
+    WindowCall call = window.calls().get(counter.index() - window.input().types().size());
+    return call.function().implementation() instanceof Implementation.Window(var kind)
+        && kind == WindowFunction.DENSE_RANK;
   }
 
   /** The sum of OFFSET and LIMIT, as a limit further down takes it; null when it is not known. */
@@ -140,7 +150,8 @@ final class LimitedWindows {
         : null;
   }
 
-  private static boolean isGiven(Expr count) {
+  /** Whether a count is the same throughout an execution. */
+  static boolean isGiven(Expr count) {
     return Exprs.isFixed(count) && Exprs.isSteady(count) && !Exprs.hasSubquery(count);
   }
 }

@@ -187,7 +187,7 @@ final class PlanLowering {
         yield input.over(
             new PhysicalPlan.DistinctOn(
                 input.plan() instanceof PhysicalPlan.Sort sort
-                    ? FirstOfKeys.of(sort, withCompared(keys, sort.input()))
+                    ? firstOfKeys(sort, withCompared(keys, sort.input()))
                     : input.plan(),
                 keys));
       }
@@ -320,7 +320,8 @@ final class PlanLowering {
     Lowered input = lower(project.getInput(), used);
     List<Expr> lowered =
         Each.mapped(expressions.lowerAll(kept, input::column), RexLowering::asColumn);
-    PhysicalPlan projected = FirstOfKeys.of(new PhysicalPlan.Project(input.plan(), lowered));
+    PhysicalPlan projected =
+        FirstOfKeys.of(FirstOfSeries.of(new PhysicalPlan.Project(input.plan(), lowered), context));
     return new Lowered(
         input.plan() instanceof PhysicalPlan.KeyedRows keyed
                 && Each.all(kept, OuterKeys::isOfRowsAlone)
@@ -400,6 +401,10 @@ final class PlanLowering {
     return input.over(keys.isEmpty() ? input.plan() : new PhysicalPlan.Sort(keyed.plan(), keys));
   }
 
+  private PhysicalPlan firstOfKeys(PhysicalPlan.Sort sort, List<Integer> keys) {
+    return FirstOfKeys.of(FirstOfSeries.of(sort, keys, context), keys);
+  }
+
   /** Some columns of a sort's input, and those that it has computed to compare them by. */
   private List<Integer> withCompared(List<Integer> keys, PhysicalPlan input) {
     var all = new ArrayList<>(keys);
@@ -473,7 +478,7 @@ final class PlanLowering {
             ? aggregates.inOrderOfIndex(input.plan(), count)
             : input.plan();
     var planned = new PhysicalPlan.Limit(LateSets.of(rows), constant(limit.offset()), fetch, ties);
-    return input.over(LimitedWindows.of(LimitedLaterals.of(planned)));
+    return input.over(LimitedWindows.of(LimitedLaterals.of(planned), context));
   }
 
   /** The order of a sort, as seen above projections that keep its keys; else null. */

@@ -62,7 +62,8 @@ final class ReadersConditions {
       case LogicalFilter _, LogicalSort _, Union _ ->
           node.getInputs().stream().allMatch(input -> isPlain(input, column));
       case WindowRel window ->
-          window.partition().contains(column) && isPlain(window.getInput(), column);
+          isRank(window, column)
+              || (window.partition().contains(column) && isPlain(window.getInput(), column));
       case LogicalAggregate groups ->
           column < groups.getGroupCount()
               && isPlain(groups.getInput(), groups.getGroupSet().nth(column));
@@ -80,6 +81,12 @@ final class ReadersConditions {
       }
       default -> false;
     };
+  }
+
+  /** A bound on ranks gets no further than its window, which then needs fewer rows. */
+  private static boolean isRank(WindowRel window, int column) {
+    int call = column - window.getInput().getRowType().getFieldCount();
+    return call >= 0 && LimitedWindows.isCounter(window.calls().get(call).function());
   }
 
   /** Notes a reader that tests these conjuncts. Each must give the same wherever it is tested. */

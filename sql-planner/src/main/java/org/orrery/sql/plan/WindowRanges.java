@@ -20,7 +20,6 @@ import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.WindowCall;
 import org.orrery.sql.exec.plan.WindowFrame;
 import org.orrery.sql.exec.plan.WindowRange;
-import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.top.WindowEnds;
 import org.orrery.sql.plan.bounds.ConditionBounds;
 import org.orrery.sql.rule.PlanContext;
@@ -40,13 +39,18 @@ final class WindowRanges {
 
   /** The input of a filter: the window, maybe with a narrowed scan and a filter of its own. */
   static PhysicalPlan below(Expr condition, PhysicalPlan.Window window, PlanContext context) {
-    TableScan scan = scanOf(window.input());
-    if (scan == null || window.order().isEmpty()) {
+    if (window.order().isEmpty()) {
       return window;
     }
     SortKey key = window.order().getFirst();
-    int column = Pipelines.scanColumn(window.input(), key.column());
-    if (column < 0 || !suits(scan, column) || !Plans.isPure(window) || !Plans.isClosed(scan)) {
+    List<Integer> partition = Each.mapped(window.partition(), SortKey::column);
+    List<SeriesColumns> way = SeriesColumns.of(window.input(), partition, key.column()).wayDown();
+    SeriesColumns series = way.getLast();
+    int column = series.time();
+    if (!(series.plan() instanceof TableScan scan)
+        || !suits(scan, column)
+        || !Plans.isPure(window)
+        || !Plans.isClosed(scan)) {
       return window;
     }
     var tests = new ArrayList<Expr>();
@@ -57,19 +61,20 @@ final class WindowRanges {
         tests.add(conjunct);
       }
     }
-    List<Integer> partition =
-        Each.mapped(
-            window.partition(), each -> Pipelines.scanColumn(window.input(), each.column()));
-    boolean mayCount = scan.table().isTime(scan.columns().get(column)) && !partition.contains(-1);
+    boolean mayCount = scan.table().isTime(scan.columns().get(column)) && series.isSame();
     SqlType type = scan.columnTypes().get(column);
     WindowRange.Reach below = reach(window, key.isDescending(), type, mayCount);
     WindowRange.Reach above = reach(window, !key.isDescending(), type, mayCount);
     if (wanted.isEmpty() || (below == null && above == null)) {
       return window;
     }
-    var range =
-        new WindowRange(scan, column, mayCount ? partition : List.of(), wanted, below, above);
-    PhysicalPlan narrowed = over(window, scan.withIndexes(scan.indexes().within(range)));
+    List<Integer> keys = mayCount ? List.copyOf(series.keys()) : List.of();
+    var range = new WindowRange(scan, column, keys, wanted, below, above);
+    PhysicalPlan rows = scan.withIndexes(scan.indexes().within(range));
+    for (SeriesColumns step : way.subList(0, way.size() - 1).reversed()) {
+      rows = step.over(rows);
+    }
+    PhysicalPlan narrowed = Plans.withInput(window, rows);
     // Rows outside the range have wrong results, on which another condition might fail.
     return tests.size() == Exprs.conjuncts(condition).size()
         ? narrowed
@@ -77,27 +82,12 @@ final class WindowRanges {
             narrowed, tests.size() == 1 ? tests.getFirst() : new Expr.And(tests));
   }
 
-  /** The scan below projections; else null. */
-  private static @Nullable TableScan scanOf(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.Project project -> scanOf(project.input());
-      case TableScan scan -> scan;
-      default -> null;
-    };
-  }
-
-  private static PhysicalPlan over(PhysicalPlan plan, TableScan scan) {
-    return plan instanceof TableScan
-        ? scan
-        : Plans.withInput(plan, over(Plans.inputs(plan).getFirst(), scan));
-  }
-
   private static boolean suits(TableScan scan, int column) {
-    SqlType type = scan.columnTypes().get(column);
-    return (type.isInteger() || isTimestamp(type) || type == BuiltinTypes.DATE)
+    SqlType type = scan.types().get(column);
+    return !scan.withRowIds()
+        && (type.isInteger() || isTimestamp(type) || type == BuiltinTypes.DATE)
         && scan.table().columns().get(scan.columns().get(column)).isNotNull()
-        && scan.indexes().firstOf() == null
-        && !scan.withRowIds();
+        && scan.indexes().firstOf() == null;
   }
 
   private static boolean isTimestamp(SqlType type) {

@@ -11,6 +11,7 @@ import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -26,25 +27,33 @@ import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.FillGapsRel;
 import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.ProjectSetRel;
 import org.orrery.sql.algebra.Reevaluation;
 import org.orrery.sql.algebra.WindowRel;
+import org.orrery.sql.function.kernel.CanonicalValue;
 
 /**
  * Lets conditions below the nodes that Calcite's rules do not pass, where the rows that remain are
  * the same: below a sort and FOR UPDATE, into unions and intersections, below groupings, windows,
- * gap filling and DISTINCT ON if they read only the keys, below a projection whose subqueries and
- * volatile calls they do not read, and below a {@link BarrierRel} if they can tell nobody of the
- * rows they see, because only leakproof functions read columns.
+ * gap filling and DISTINCT ON if they read only the keys or what these determine, below a
+ * projection whose subqueries and volatile calls they do not read, and below a {@link BarrierRel}
+ * if they can tell nobody of the rows they see, because only leakproof functions read columns.
  *
  * @see <a href="https://www.postgresql.org/docs/15/rules-privileges.html">PostgreSQL, 41.5</a>
  */
 final class Barriers extends PlanShuttle {
 
+  private final UniqueKeys keys;
+
+  private Barriers(UniqueKeys keys) {
+    this.keys = keys;
+  }
+
   /** The plan with such conditions below; the same object when there are none. */
-  static RelNode admit(RelNode plan) {
-    return plan.accept(new Barriers());
+  static RelNode admit(RelNode plan, PlanContext context) {
+    return plan.accept(new Barriers(new UniqueKeys(context.catalog())));
   }
 
   /** One filter with its conditions on an outer row below its input, where they may go. */
@@ -98,7 +107,7 @@ final class Barriers extends PlanShuttle {
     };
   }
 
-  private static boolean isAdmitted(RexNode condition, RelNode node) {
+  private boolean isAdmitted(RexNode condition, RelNode node) {
     return switch (node) {
       case BarrierRel _ -> isLeakproof(condition);
       case LogicalProject project ->
@@ -116,8 +125,30 @@ final class Barriers extends PlanShuttle {
               && RexUtil.containsInputRef(condition)
               && readsOnly(condition, ImmutableBitSet.range(groups.getGroupCount()));
       // A condition on an outer row stays above, where it can become the key of a join.
-      default -> keepsGroups(condition, node) && !readsOuter(condition);
+      default ->
+          (keepsGroups(condition, node) || readsDetermined(condition, node))
+              && !readsOuter(condition);
     };
+  }
+
+  /**
+   * Whether a condition reads only what a node's keys determine, such as a device's name. It must
+   * not fail, since it goes on to a table whose other rows the node would never give.
+   */
+  private boolean readsDetermined(RexNode condition, RelNode node) {
+    List<Integer> given =
+        switch (node) {
+          case WindowRel window -> window.partition();
+          case DistinctOnRel distinct -> distinct.keys();
+          default -> List.of();
+        };
+    List<RelDataTypeField> fields = node.getRowType().getFieldList();
+    List<Integer> exact =
+        Each.kept(
+            given, key -> !CanonicalValue.isLoose(PgRelType.typeOf(fields.get(key).getType())));
+    return !exact.isEmpty()
+        && Failures.isSafe(condition)
+        && readsOnly(condition, keys.determined(node.getInput(0), ImmutableBitSet.of(exact)));
   }
 
   /** Whether a condition keeps or drops all the rows that a node computes together. */

@@ -117,7 +117,7 @@ public final class LogicalOptimizer {
     RelNode pushed;
     do {
       pushed = Pushdown.of(admitted);
-      admitted = FullJoinKeys.narrowed(Barriers.admit(pushed), context);
+      admitted = FullJoinKeys.narrowed(Barriers.admit(pushed, context), context);
     } while (!admitted.equals(pushed));
     return pushed;
   }

@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -11,14 +12,17 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.Window;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.plan.WindowCall;
+import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.NeighbourRows;
 import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.stream.FilterOperator;
 import org.orrery.sql.exec.stream.Restreamed;
@@ -38,15 +42,35 @@ final class FirstRanks {
   /** Series with fewer rows for each wanted one are read whole, which all threads do. */
   private static final int ROWS_A_WANTED_ROW = 32;
 
-  private FirstRanks() {}
+  private final Window window;
+  private final List<KeyFilter> filters;
+  private final OperatorFactory factory;
 
-  /** The operator of any window. */
-  static Operator of(Window window, OperatorFactory factory) {
+  private FirstRanks(Window window, List<KeyFilter> filters, OperatorFactory factory) {
+    this.window = window;
+    this.filters = filters;
+    this.factory = factory;
+  }
+
+  /**
+   * The operator of any window.
+   *
+   * @param filters of partition keys; partitions that fail them may be left out
+   */
+  static Operator of(Window window, List<KeyFilter> filters, OperatorFactory factory) {
+    var ranks = new FirstRanks(window, filters, factory);
     Window.First first = window.first();
     // A subquery would make the shorter plans anew for each outer row.
-    if (first == null || !factory.context().isParallelSafe() || !Plans.isPure(window.input())) {
-      return new WindowOperator(window, factory);
-    }
+    return first == null || !factory.context().isParallelSafe() || !Plans.isPure(window.input())
+        ? new WindowOperator(window, factory, () -> ranks.rowsOf(window.input()))
+        : ranks.start(first);
+  }
+
+  private Operator rowsOf(PhysicalPlan plan) {
+    return filters.isEmpty() ? factory.create(plan) : SharedInput.alone(plan, factory, filters);
+  }
+
+  private Operator start(Window.First first) {
     var count = (long) Objects.requireNonNull(factory.expressions().valueOf(first.count()));
     if (window.calls().size() > 1) {
       long read = WindowEnds.sum(WindowEnds.rowsAhead(window), count);
@@ -54,8 +78,8 @@ final class FirstRanks {
           window,
           factory,
           () -> {
-            Operator few = atEndOfTime(window, read, factory);
-            return few == null ? leading(window.input(), window, read, factory) : few;
+            Operator few = atEndOfTime(read);
+            return few == null ? leading(window.input(), read) : few;
           });
     }
     List<Integer> groups = groups(window);
@@ -67,7 +91,7 @@ final class FirstRanks {
     if (count == 1 && is(window.calls().getFirst(), WindowFunction.ROW_NUMBER)) {
       PhysicalPlan numbered = withOnes(new PhysicalPlan.DistinctOn(sort, groups));
       noteSubstitute(window, numbered, factory);
-      return factory.create(numbered);
+      return rowsOf(numbered);
     }
     if (count == 1) {
       var told = new Window(sort.input(), window.partition(), window.order(), window.calls());
@@ -77,8 +101,8 @@ final class FirstRanks {
         window,
         factory,
         () -> {
-          Operator few = count > 1 ? atEndOfTime(window, count, factory) : null;
-          if (few == null) {
+          Operator few = count > 1 ? atEndOfTime(count) : null;
+          if (few == null && filters.isEmpty()) {
             few =
                 WideRows.candidates(
                     sort,
@@ -87,7 +111,7 @@ final class FirstRanks {
                     factory,
                     narrow -> winners(window, first, narrow, factory));
           }
-          return few == null ? leading(sort.input(), window, count, factory) : few;
+          return few == null ? leading(sort.input(), count) : few;
         });
   }
 
@@ -95,14 +119,12 @@ final class FirstRanks {
    * At least so many first rows of each partition, if these are a hypertable's series in the order
    * of its time, and long; else null. Storage knows the first row of each, which names them all.
    */
-  private static @Nullable Operator atEndOfTime(
-      Window window, long count, OperatorFactory factory) {
+  private @Nullable Operator atEndOfTime(long count) {
     PhysicalPlan input = window.input();
     if (!(JoinInRounds.belowProjections(input) instanceof PhysicalPlan.TableScan scan)
         || window.order().isEmpty()
         || count == 0
-        || !factory.context().hasTables()
-        || countsValues(window)) {
+        || !factory.context().hasTables()) {
       return null;
     }
     SortKey order = window.order().getFirst();
@@ -112,7 +134,8 @@ final class FirstRanks {
         || keys.contains(-1)
         || !scan.table().isTime(scan.columns().get(time))
         || scan.columnTypes().get(time).kind() != PhysicalKind.LONG
-        || !(FirstOfKeys.below(scan, keys, time, order.isDescending(), order.nullsFirst())
+        || !(FirstOfKeys.below(
+                ofSeries(scan, keys, time), keys, time, order.isDescending(), order.nullsFirst())
             instanceof PhysicalPlan.TableScan told)
         || told.indexes().firstOf() == null) {
       return null;
@@ -121,11 +144,11 @@ final class FirstRanks {
     boolean isBegun = false;
     try {
       long seriesMax = rows.tableRows() / ROWS_A_WANTED_ROW / count;
-      if (rows.tableRows() < SharedInput.LARGE_ROWS_MIN
-          || !rows.learn(
-              new TableScanOperator(told, factory, TableScanOperator.splits(told, factory)),
-              seriesMax)) {
+      if (rows.tableRows() < SharedInput.LARGE_ROWS_MIN || !rows.learn(ends(told), seriesMax)) {
         return null;
+      }
+      if (countsValues(window)) {
+        rows.countTimes();
       }
       rows.beginAtEnd(order.isDescending(), count);
       Operator projected = Restreamed.of(input, factory, _ -> rows);
@@ -136,6 +159,40 @@ final class FirstRanks {
         rows.close();
       }
     }
+  }
+
+  /**
+   * A scan with all series of another. Storage would take each measured value that a condition
+   * reads for a series of its own, so the conditions end before the first such one.
+   */
+  private static PhysicalPlan.TableScan ofSeries(
+      PhysicalPlan.TableScan scan, List<Integer> keys, int time) {
+    List<Expr> all = scan.filter() == null ? List.of() : Exprs.conjuncts(scan.filter());
+    List<Expr> kept = all.stream().takeWhile(each -> !readsMeasure(each, scan, keys)).toList();
+    if (kept.size() == all.size()) {
+      return scan;
+    }
+    List<Integer> positions =
+        Stream.concat(keys.stream(), Stream.of(time)).map(scan.columns()::get).toList();
+    return scan.withBounds(Each.kept(scan.bounds(), each -> positions.contains(each.column())))
+        .withFilter(kept.isEmpty() ? null : new Expr.And(kept))
+        .withIndexes(scan.indexes().unasked());
+  }
+
+  private static boolean readsMeasure(
+      Expr condition, PhysicalPlan.TableScan scan, List<Integer> keys) {
+    var read = new BitSet();
+    Exprs.addValueInputs(condition, read);
+    keys.forEach(read::clear);
+    return read.stream()
+        .mapToObj(column -> scan.types().get(column).kind())
+        .anyMatch(kind -> kind == PhysicalKind.DOUBLE || kind == PhysicalKind.NUMERIC);
+  }
+
+  private Operator ends(PhysicalPlan.TableScan told) {
+    List<KeyFilter> ofScan = KeyFilter.moved(filters, i -> Pipelines.scanColumn(window.input(), i));
+    ScanSplits splits = TableScanOperator.splits(told, factory, KeyFilter.ranges(ofScan, told));
+    return new TableScanOperator(told, factory, splits, ofScan);
   }
 
   /** Whether ties may make a window read more rows than its count and its calls' distances. */
@@ -149,13 +206,15 @@ final class FirstRanks {
     return window.partition().stream().map(SortKey::column).toList();
   }
 
-  private static Operator leading(
-      PhysicalPlan input, Window window, long count, OperatorFactory factory) {
+  private Operator leading(PhysicalPlan input, long count) {
     if (window.order().isEmpty()
         || !LeadingRows.suits(input.types().get(window.order().getFirst().column()), count)) {
-      return factory.create(input);
+      return rowsOf(input);
     }
-    return leading(input, new Wanted(window, (int) count), factory);
+    var wanted = new Wanted(window, (int) count);
+    return filters.isEmpty()
+        ? leading(input, wanted, factory)
+        : wanted.of(rowsOf(input), factory.context());
   }
 
   private static Operator leading(PhysicalPlan input, Wanted wanted, OperatorFactory factory) {

@@ -319,7 +319,7 @@ public final class OperatorFactory implements Portioning.Factory {
       case PhysicalPlan.Limit limit -> new Limits(this, context, expressions).start(limit);
       case PhysicalPlan.DistinctOn distinct -> distinctOn(distinct);
       case PhysicalPlan.LockRows lock -> lockRows(lock, Long.MAX_VALUE);
-      case PhysicalPlan.Window window -> FirstRanks.of(window, this);
+      case PhysicalPlan.Window window -> FirstRanks.of(window, List.of(), this);
       case PhysicalPlan.HashJoin join -> SharedInput.alone(join, this, List.of());
       case PhysicalPlan.NestedLoop join -> new NestedLoopOperator(join, this, create(join.left()));
       case PhysicalPlan.Append append -> new AppendOperator(append, this, List.of());

@@ -455,6 +455,9 @@ final class SharedInput implements PortionSource, SpreadInput {
       return null;
     }
     List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(window, i));
+    if (window.first() != null) {
+      return new Chain(() -> FirstRanks.of(window, ofKeys, factory), null);
+    }
     var slices =
         new WindowSlices(
             window,

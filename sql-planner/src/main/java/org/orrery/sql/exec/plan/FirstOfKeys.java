@@ -167,13 +167,18 @@ public final class FirstOfKeys {
   /** Where the first element of a sorted aggregate comes from, if its first key is never NULL. */
   private static Edge edgeOfArray(AggregateCall call, PhysicalPlan input) {
     SortKey key = call.order().getFirst();
-    // An outer join makes times NULL. Arrays of arrays fail unless all are of one length.
-    return Oids.isBuiltIn(call.function().oid())
-            && call.function().name().equals("array_agg")
-            && !call.type().equals(input.types().get(call.arguments().getFirst()))
+    // An outer join makes times NULL.
+    return listsValues(call, input)
             && (!key.nullsFirst() || !Plans.has(input, PhysicalPlan.HashJoin.class::isInstance))
         ? new Edge(key.column(), key.isDescending())
         : NO_EDGE;
+  }
+
+  /** Whether a call is {@code array_agg}, but of no arrays: those fail unless of one length. */
+  public static boolean listsValues(AggregateCall call, PhysicalPlan input) {
+    return Oids.isBuiltIn(call.function().oid())
+        && call.function().name().equals("array_agg")
+        && !call.type().equals(input.types().get(call.arguments().getFirst()));
   }
 
   /** The position of a hypertable's time; -1 for other tables. */
@@ -314,17 +319,20 @@ public final class FirstOfKeys {
 
   /** The same among the rows that the call's FILTER admits. */
   private static Edge edgeOfAdmitted(AggregateCall call) {
-    FunctionDef function = call.function();
     boolean isPlain = !call.isDistinct() && call.order().isEmpty();
-    boolean isUsers = !Oids.isBuiltIn(function.oid());
-    if (!isPlain || isUsers) {
+    return isPlain ? edge(call.function(), call.arguments()) : NO_EDGE;
+  }
+
+  /** The same of an aggregate function with some columns as its arguments. */
+  public static Edge edge(FunctionDef function, List<Integer> arguments) {
+    if (!Oids.isBuiltIn(function.oid())) {
       return NO_EDGE;
     }
     return switch (function.schema() + "." + function.name()) {
-      case "pg_catalog.min" -> new Edge(call.arguments().get(0), false);
-      case "pg_catalog.max" -> new Edge(call.arguments().get(0), true);
-      case "public.first" -> new Edge(call.arguments().get(1), false);
-      case "public.last" -> new Edge(call.arguments().get(1), true);
+      case "pg_catalog.min" -> new Edge(arguments.get(0), false);
+      case "pg_catalog.max" -> new Edge(arguments.get(0), true);
+      case "public.first" -> new Edge(arguments.get(1), false);
+      case "public.last" -> new Edge(arguments.get(1), true);
       default -> NO_EDGE;
     };
   }

@@ -9,6 +9,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.WindowRange;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.Portion;
@@ -157,12 +158,16 @@ public final class Portioning {
       return null;
     }
     ExecutionContext context = factory.context();
-    ScanSplits splits = TableScanOperator.splits(plan.scan(), factory);
     if (!plan.hasJoins() && filters.isEmpty()) {
+      ScanSplits splits = TableScanOperator.splits(plan.scan(), factory);
       CutScan cut = CutScan.of(plan, splits, portionRows, context);
       return cut == null ? null : new SharedPortions(plan, filters, _ -> cut, factory);
     }
-    if (CutScan.manyRows(splits, portionRows, context.access()) == 0) {
+    // The margins of a window are looked for later too, and only for those keys.
+    WindowRange range = plan.scan().indexes().asked().window();
+    PhysicalPlan.TableScan all = range != null && range.countsRows() ? range.scan() : plan.scan();
+    if (CutScan.manyRows(TableScanOperator.splits(all, factory), portionRows, context.access())
+        == 0) {
       return null;
     }
     // The keys of joins may leave few rows, so these are cut once the keys are known.

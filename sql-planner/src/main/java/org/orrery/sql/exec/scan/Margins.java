@@ -1,9 +1,11 @@
 package org.orrery.sql.exec.scan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.sql.exec.Operator;
@@ -27,34 +29,52 @@ final class Margins {
   private static final int WANTED_SHARE = 6;
 
   /** The actions of rules are one execution with several snapshots. */
-  private record Key(WindowRange range, Snapshot snapshot) {}
+  private record Key(WindowRange range, List<ColumnRange> listed, Snapshot snapshot) {}
+
+  private final WindowRange range;
+
+  /** The lists of the partitions' keys that joins have handed down. */
+  private final List<ColumnRange> listed;
 
   private boolean isKnown;
   private @Nullable ColumnRange needed;
 
-  private Margins() {}
+  private Margins(WindowRange range, List<ColumnRange> listed) {
+    this.range = range;
+    this.listed = listed;
+  }
 
-  /** A scan's ranges with the one that has all needed rows; null for no rows. Any thread. */
+  /**
+   * A scan's ranges with the one that has all needed rows; null for no rows. Any thread.
+   *
+   * @param ofJoins the ranges among them that joins have handed down
+   */
   static @Nullable List<ColumnRange> narrowed(
-      List<ColumnRange> ranges, WindowRange range, Operators factory) {
-    var key = new Key(range, factory.context().snapshot());
+      List<ColumnRange> ranges, List<ColumnRange> ofJoins, WindowRange range, Operators factory) {
+    List<Integer> keys = Each.mapped(range.partition(), range.scan().columns()::get);
+    List<ColumnRange> listed =
+        Each.kept(ofJoins, each -> each.anyOf() != null && keys.contains(each.column()));
+    var key = new Key(range, listed, factory.context().snapshot());
     ColumnRange needed =
-        factory.context().kept(key, Margins.class, Margins::new).needed(range, factory);
+        factory
+            .context()
+            .kept(key, Margins.class, () -> new Margins(range, listed))
+            .needed(factory);
     if (needed == null) {
       return null;
     }
     return needed.low() == null && needed.high() == null ? ranges : ScanBounds.with(ranges, needed);
   }
 
-  private synchronized @Nullable ColumnRange needed(WindowRange range, Operators factory) {
+  private synchronized @Nullable ColumnRange needed(Operators factory) {
     if (!isKnown) {
-      needed = find(range, factory);
+      needed = find(factory);
       isKnown = true;
     }
     return needed;
   }
 
-  private static @Nullable ColumnRange find(WindowRange range, Operators factory) {
+  private @Nullable ColumnRange find(Operators factory) {
     int column = range.scan().columns().get(range.column());
     try {
       List<ColumnRange> wanted = ScanBounds.ranges(range.wanted(), factory.expressions(), _ -> {});
@@ -63,7 +83,7 @@ final class Margins {
       }
       return wanted.isEmpty()
           ? new ColumnRange(column, null, null)
-          : widened(wanted.getFirst(), range, factory);
+          : widened(wanted.getFirst(), factory);
     } catch (OrreryException e) {
       if (!ValueErrors.isOfValue(e)) {
         throw e;
@@ -73,20 +93,16 @@ final class Margins {
     }
   }
 
-  private static ColumnRange widened(ColumnRange wanted, WindowRange range, Operators factory) {
+  private ColumnRange widened(ColumnRange wanted, Operators factory) {
     return new ColumnRange(
         wanted.column(),
-        edge(wanted, true, range.below(), range, factory),
-        edge(wanted, false, range.above(), range, factory));
+        edge(wanted, true, range.below(), factory),
+        edge(wanted, false, range.above(), factory));
   }
 
   /** The farthest value that is needed at one end; null for all. */
-  private static @Nullable Long edge(
-      ColumnRange wanted,
-      boolean isLow,
-      WindowRange.@Nullable Reach reach,
-      WindowRange range,
-      Operators factory) {
+  private @Nullable Long edge(
+      ColumnRange wanted, boolean isLow, WindowRange.@Nullable Reach reach, Operators factory) {
     if (reach == null
         || !((isLow ? wanted.low() : wanted.high()) instanceof Long end)
         || end == (isLow ? Long.MIN_VALUE : Long.MAX_VALUE)) {
@@ -101,7 +117,7 @@ final class Margins {
       long rowsMax = neighbours.tableRows() / WANTED_SHARE;
       if (neighbours.tableRows() < TABLE_ROWS_MIN
           || neighbours.rowsWithin(low(wanted), high(wanted)) > rowsMax
-          || !neighbours.learn(rowsIn(wanted, range, factory), rowsMax)) {
+          || !neighbours.learn(rowsIn(wanted, factory), rowsMax)) {
         return null;
       }
       neighbours.beginAt(isLow ? end - 1 : end + 1, isLow, reach.rowCount());
@@ -116,12 +132,14 @@ final class Margins {
     return edge;
   }
 
-  private static Operator rowsIn(ColumnRange wanted, WindowRange range, Operators factory) {
+  private Operator rowsIn(ColumnRange wanted, Operators factory) {
     TableScan scan = range.scan();
     KeySpans span = KeySpans.of(low(wanted), high(wanted));
     KeyFilter filter =
         KeyFilter.within(range.column(), scan.columnTypes().get(range.column()), span);
-    ScanSplits splits = TableScanOperator.splits(scan, factory, List.of(wanted));
+    var ranges = new ArrayList<>(listed);
+    ranges.add(wanted);
+    ScanSplits splits = TableScanOperator.splits(scan, factory, ranges);
     return new TableScanOperator(scan, factory, splits, List.of(filter));
   }
 

@@ -52,6 +52,11 @@ public final class NeighbourRows implements Operator {
   private boolean isBackward;
   private long[] lackingCounts = {};
 
+  /** The span of each series' times in this stretch, if different times are counted; else empty. */
+  private long[] earliest = {};
+
+  private long[] latest = {};
+
   /** The series that this stretch is read for. */
   private final BitSet lacking = new BitSet();
 
@@ -113,6 +118,13 @@ public final class NeighbourRows implements Operator {
     return true;
   }
 
+  /** Has the learned series count their different times, and not their rows. */
+  public void countTimes() {
+    earliest = new long[series.count()];
+    latest = new long[series.count()];
+    memory.set(series.retainedBytes() + 3L * Long.BYTES * series.count());
+  }
+
   /** Starts at the first or last time that was learned, with the rows of that time. */
   public void beginAtEnd(boolean isLastWanted, long rowCount) {
     begin(isLastWanted ? greatest : least, isLastWanted, rowCount, timeOfChunkRow());
@@ -147,6 +159,8 @@ public final class NeighbourRows implements Operator {
             splits.all(),
             each ->
                 isBackward ? each.chunk().rangeStart() >= low : each.chunk().rangeEnd() <= high);
+    Arrays.fill(earliest, Long.MAX_VALUE);
+    Arrays.fill(latest, Long.MIN_VALUE);
     var filters = new ArrayList<KeyFilter>();
     filters.add(KeyFilter.within(timeColumn, typeOf(timeColumn), KeySpans.of(low, high)));
     if (lacking.cardinality() <= KeyFilter.LISTED_MAX) {
@@ -208,11 +222,19 @@ public final class NeighbourRows implements Operator {
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.position(i);
       if (numbers[i] >= 0 && lacking.get(numbers[i]) && times[row] >= low && times[row] <= high) {
-        lackingCounts[numbers[i]]--;
+        lackingCounts[numbers[i]] -= latest.length == 0 || isNew(numbers[i], times[row]) ? 1 : 0;
         selection[count++] = row;
       }
     }
     return batch.at(selection, count);
+  }
+
+  /** A time within the span so far may be new too. To miss it only costs another stretch. */
+  private boolean isNew(int number, long time) {
+    boolean isNew = time < earliest[number] || time > latest[number];
+    earliest[number] = Math.min(earliest[number], time);
+    latest[number] = Math.max(latest[number], time);
+    return isNew;
   }
 
   @Override

@@ -146,7 +146,10 @@ public final class TableScanOperator implements Operator {
       ranges = ranges == null ? null : ScanBounds.with(ranges, range);
     }
     WindowRange window = scan.indexes().asked().window();
-    ranges = ranges == null || window == null ? ranges : Margins.narrowed(ranges, window, factory);
+    ranges =
+        ranges == null || window == null
+            ? ranges
+            : Margins.narrowed(ranges, further, window, factory);
     ScanSplits.Reads reads = reads(scan, factory.context(), further);
     List<ScanRequest.TermCondition> terms =
         TermConditions.of(scan.indexes().asked().terms(), factory);

@@ -74,6 +74,11 @@ public final class WindowEnds {
     return rows < 0 || more < 0 ? rows : Math.min(rows, ALL - more) + more;
   }
 
+  /** The greater of two counts of rows, which are not known before the statement runs. */
+  public static Expr greater(Expr rows, Expr others) {
+    return call(Kernels.longs((a, b) -> Math.max(a, b)), List.of(rows, others));
+  }
+
   private static Expr call(ScalarKernel kernel, List<Expr> counts) {
     return new Expr.Call(
         FunctionDef.internal(
@@ -142,8 +147,7 @@ public final class WindowEnds {
   private @Nullable PhysicalPlan lastOf(PhysicalPlan.Window window, List<SortKey> order) {
     List<SortKey> keys = order.subList(0, Math.min(order.size(), window.order().size()));
     List<SortKey> opposite = Each.mapped(window.order(), WindowEnds::opposite);
-    long behind =
-        window.calls().stream().mapToLong(call -> rowsBehind(call, window.input())).max().orElse(0);
+    long behind = rowsBehind(window);
     if (keys.isEmpty()
         || !keys.equals(opposite.subList(0, keys.size()))
         || behind == ALL
@@ -161,7 +165,7 @@ public final class WindowEnds {
     }
     // A neighbour has only a part of its frame, and an expression might fail on the result: a
     // second limit drops it.
-    if (window.partition().isEmpty()) {
+    if (Each.all(window.partition(), key -> hasOneValue(window.input(), key.column()))) {
       // Ties count as one row, so a neighbour ties with no wanted row.
       PhysicalPlan read = withTies(window.input(), keys, countAnd(distance), true);
       var computed = new PhysicalPlan.Sort(over(window, read), keys);
@@ -213,6 +217,12 @@ public final class WindowEnds {
     return scan != null
         && read >= 0
         && scan.table().columns().get(scan.columns().get(read)).isNotNull();
+  }
+
+  private static boolean hasOneValue(PhysicalPlan plan, int column) {
+    PhysicalPlan.TableScan scan = Pipelines.scan(plan);
+    int read = Pipelines.scanColumn(plan, column);
+    return scan != null && read >= 0 && scan.isFixed(scan.columns().get(read));
   }
 
   private static PhysicalPlan over(PhysicalPlan.Window window, PhysicalPlan input) {
@@ -306,6 +316,14 @@ public final class WindowEnds {
     };
   }
 
+  /** The most that {@link #rowsBehind(WindowCall, PhysicalPlan)} is for a window's calls. */
+  public static long rowsBehind(PhysicalPlan.Window window) {
+    return window.calls().stream()
+        .mapToLong(call -> rowsBehind(call, window.input()))
+        .max()
+        .orElse(0);
+  }
+
   /** How many rows before the current row a call may read, apart from the row's peers. */
   public static long rowsBehind(WindowCall call, PhysicalPlan input) {
     if (!(call.function().implementation() instanceof Implementation.Window(var function))) {
@@ -333,9 +351,13 @@ public final class WindowEnds {
     if (call.arguments().size() == 1) {
       return 1;
     }
-    return input instanceof PhysicalPlan.Project project
-        ? known(project.expressions().get(call.arguments().get(1)))
-        : ALL;
+    int column = call.arguments().get(1);
+    return switch (input) {
+      case PhysicalPlan.Project project -> known(project.expressions().get(column));
+      case PhysicalPlan.Window below when column < below.input().types().size() ->
+          distance(call, below.input());
+      default -> ALL;
+    };
   }
 
   private static long known(@Nullable Expr rows) {

@@ -21,6 +21,8 @@ import org.orrery.sql.function.kernel.SharedArgument;
 /** Parts of arrays: {@code array[low:high]…}, of which either limit may be left out. */
 public final class ArraySlices {
 
+  private static final String NAME = "array_slice";
+
   private ArraySlices() {}
 
   /**
@@ -33,7 +35,7 @@ public final class ArraySlices {
     var given = List.copyOf(isGiven);
     return withLimits(
         -1000,
-        "array_slice",
+        NAME,
         List.of(array),
         given,
         (_, a, selection, count, result) -> {
@@ -50,6 +52,13 @@ public final class ArraySlices {
             last = a[0].isNull(row) ? -1 : row;
           }
         });
+  }
+
+  /** Whether a {@link #function} takes an array, a low limit and a high one. */
+  public static boolean isOfOneDimension(FunctionDef function) {
+    return function.oid() < 0
+        && function.name().equals(NAME)
+        && function.argumentTypes().size() == 3;
   }
 
   /**

@@ -194,6 +194,11 @@ public final class RowEstimates {
     return Each.mapped(columns, column -> ColumnSource.of(plan, column));
   }
 
+  /** How many combinations of values some columns of a plan have before any filter. */
+  public double values(PhysicalPlan plan, List<Integer> columns) {
+    return values(sources(plan, columns));
+  }
+
   /** How many combinations of values some columns have before any filter; at least 1. */
   double values(List<ColumnSource> columns) {
     var bySource = new IdentityHashMap<PhysicalPlan, List<ColumnSource>>();
