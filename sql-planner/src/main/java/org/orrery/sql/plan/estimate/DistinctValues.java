@@ -1,5 +1,9 @@
 package org.orrery.sql.plan.estimate;
 
+import java.util.TreeSet;
+import java.util.NavigableSet;
+import org.orrery.sql.exec.plan.ScanOrder;
+import org.orrery.data.PlainOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -58,6 +62,7 @@ public final class DistinctValues {
   private static final int PROBES = 16;
 
   private static final int RANGES_MIN = 4;
+  private static final int PROBED_BLOCKS_MAX = 16 * PROBES;
 
   /** A sample of long values ends early. */
   private static final long SAMPLE_BYTES_MAX = 4L << 20;
@@ -173,7 +178,7 @@ public final class DistinctValues {
         }
       }
       Count count = sample.count(rows, isTime(table, column) ? share(splits, starts) : 1);
-      return sample instanceof Values values && isSeries(table, column)
+      return sample instanceof Values values && ScanOrder.isKept(values.type) && isSeries(table, column)
           ? ofSeries(count, values, request, splits)
           : count;
     } catch (OrreryException e) {
@@ -217,40 +222,39 @@ public final class DistinctValues {
             .max()
             .orElse(0);
     double ofRange = sample.atMostIn(rowsMax);
-    List<Object> probes = sample.some(PROBES);
+    NavigableSet<Object> probes = sample.some(PROBES);
     if (ranges.size() < RANGES_MIN || 2 * ofRange > count.values || probes.isEmpty()) {
       return count;
     }
-    long early = ranges.get(ranges.size() / 4).getFirst().chunk().rangeStart();
-    long late = ranges.get(ranges.size() * 3 / 4 - 1).getFirst().chunk().rangeStart();
-    double found = 0;
-    for (Object value : probes) {
-      found +=
-          has(request, value, byStart.get(early)) && has(request, value, byStart.get(late)) ? 1 : 0;
-    }
-    double lasting = found / probes.size();
+    Set<Object> found = among(probes, request, ranges.get(ranges.size() / 4));
+    found.retainAll(among(probes, request, ranges.get(ranges.size() * 3 / 4 - 1)));
+    double lasting = (double) found.size() / probes.size();
     return new Count(lasting * ofRange + (1 - lasting) * count.values, count.nullShare, count.rows);
   }
 
-  private boolean has(ScanRequest all, Object value, List<Split> splits) {
-    int column = all.columns()[0];
-    List<ColumnRange> equal = List.of(new ColumnRange(column, value, value));
+  /** Those of some values that the chunks of some splits have. */
+  private Set<Object> among(NavigableSet<Object> wanted, ScanRequest all, List<Split> splits) {
+    var listed =
+        new ColumnRange(all.columns()[0], wanted.first(), wanted.last(), List.copyOf(wanted));
     List<Long> chunks = splits.stream().map(each -> each.chunk().chunkId()).distinct().toList();
-    var request = new ScanRequest(all.schema(), all.columns(), all.snapshot(), equal, chunks);
+    var request =
+        new ScanRequest(all.schema(), all.columns(), all.snapshot(), List.of(listed), chunks);
+    var found = new TreeSet<Object>(PlainOrder::compare);
     for (Split split : tables.splits(request)) {
       try (ScanCursor cursor = tables.open(request, split)) {
-        while (cursor.next()) {
+        for (int block = 0; block < PROBED_BLOCKS_MAX && cursor.next(); block++) {
           Vector values = cursor.column(0);
           int[] visible = cursor.visible();
           for (int i = 0; i < cursor.visibleCount(); i++) {
-            if (Objects.deepEquals(value, values.get(visible == null ? i : visible[i]))) {
-              return true;
+            Object value = values.get(visible == null ? i : visible[i]);
+            if (value != null && wanted.contains(value)) {
+              found.add(value);
             }
           }
         }
       }
     }
-    return false;
+    return found;
   }
 
   /** The share of all rows that is in chunks which begin at some times. */
@@ -325,6 +329,7 @@ public final class DistinctValues {
   }
 
   private static final class Values implements Sample {
+    private final SqlType type;
     private final KeyTable values;
     private final int[] numbers = new int[Batch.ROWS_MAX];
 
@@ -337,6 +342,7 @@ public final class DistinctValues {
     private long nullCount;
 
     Values(SqlType type) {
+      this.type = type;
       values = new KeyTable(List.of(type));
     }
 
@@ -380,8 +386,8 @@ public final class DistinctValues {
     }
 
     /** Up to so many values from all over the sample. */
-    List<Object> some(int count) {
-      var some = new ArrayList<Object>();
+    NavigableSet<Object> some(int count) {
+      var some = new TreeSet<Object>(PlainOrder::compare);
       for (int at = 0; at < values.count(); at += Math.ceilDiv(values.count(), count)) {
         Object value = values.keys().columnOf(at, 0).get(RowStore.positionOf(at));
         if (value != null) {
