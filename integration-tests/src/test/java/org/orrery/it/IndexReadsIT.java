@@ -296,6 +296,20 @@ class IndexReadsIT extends HypertableSession {
     assertThat(rowsRead("series", query)).isBetween(1L, ROWS / 3L);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 17 IN (SELECT id FROM notes)",
+        "SELECT id NOT IN (SELECT id FROM notes WHERE body > '8') FROM marks",
+        "SELECT id FROM devices WHERE id = 1 OR name IN (SELECT kind FROM notes) OR id + 3 IN"
+            + " (SELECT id FROM notes)",
+        "SELECT * FROM devices JOIN (SELECT id, count(*) FROM notes GROUP BY id, ROLLUP (kind)) s"
+            + " USING (id)"
+      })
+  void aFewRowsLookTheirValuesUp(String query) throws SQLException {
+    assertThat(rowsRead("notes", query)).isBetween(1L, ROWS / 10L);
+  }
+
   @Test
   void aDevicesNameNarrowsTheWindowOfItsSeries() throws SQLException {
     assertThat(rowsRead("series", "SELECT sum(step) FROM steps WHERE name = 'd7'")).isZero();

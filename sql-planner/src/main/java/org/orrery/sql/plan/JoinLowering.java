@@ -17,6 +17,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Interval;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.Folding;
@@ -333,7 +334,13 @@ final class JoinLowering {
     var pair = new Lowered(leftPlan, columns);
     List<PhysicalPlan> sides =
         isSwapped ? List.of(rightPlan, leftPlan) : List.of(leftPlan, rightPlan);
-    Expr residual = residual(condition.residual(), pair, sides);
+    List<RexNode> rest = condition.residual();
+    if (condition.hasKeys() && !rest.isEmpty()) {
+      // Keys leave about as many pairs as the smaller side has rows.
+      Lowered few = pair.over(rows(left) < rows(right) ? leftPlan : rightPlan);
+      rest = Each.mapped(rest, new AskedMembers(few, plans, context)::ofCondition);
+    }
+    Expr residual = residual(rest, pair, sides);
     PhysicalPlan plan;
     if (condition.hasKeys()) {
       plan =

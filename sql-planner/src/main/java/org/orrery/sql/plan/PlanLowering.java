@@ -318,8 +318,9 @@ final class PlanLowering {
             : kept;
     ImmutableBitSet used = RelOptUtil.InputFinder.bits(kept, null);
     Lowered input = lower(project.getInput(), used);
+    List<RexNode> asked = Each.mapped(kept, new AskedMembers(input, this, context)::ofValue);
     List<Expr> lowered =
-        Each.mapped(expressions.lowerAll(kept, input::column), RexLowering::asColumn);
+        Each.mapped(expressions.lowerAll(asked, input::column), RexLowering::asColumn);
     PhysicalPlan projected =
         FirstOfKeys.of(FirstOfSeries.of(new PhysicalPlan.Project(input.plan(), lowered), context));
     return new Lowered(

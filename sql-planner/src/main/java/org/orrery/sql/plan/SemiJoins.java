@@ -111,7 +111,8 @@ final class SemiJoins {
       Lowered joined = notIn == null ? atEnds(conjunct, filtered) : without(notIn, filtered);
       joined = joined == null ? join(conjunct, filtered) : joined;
       if (joined == null) {
-        Expr test = expressions.over(List.of(filtered.plan())).lower(conjunct, filtered::column);
+        RexNode asked = new AskedMembers(filtered, plans, context).ofCondition(conjunct);
+        Expr test = expressions.over(List.of(filtered.plan())).lower(asked, filtered::column);
         last.add(filtered.plan() instanceof PhysicalPlan.TableScan ? listed(test) : test);
       } else {
         filtered = joined;

@@ -104,10 +104,22 @@ public record SubqueryJoin(
                     column.getType(), new PgForm(outer, column.getType()), List.of());
               }
             });
-    if (captured.isEmpty()) {
-      return null;
-    }
-    RelNode plan = LogicalOptimizer.pushed(LogicalFilter.create(rows, inner), context);
+    return captured.isEmpty() ? null : exists(rows, inner, correlation, captured, context);
+  }
+
+  /**
+   * EXISTS of the rows that meet a condition.
+   *
+   * @param correlation under which the condition reads the captured values; -1 without any
+   */
+  public static RexNode exists(
+      RelNode rows,
+      RexNode condition,
+      int correlation,
+      List<RexNode> captured,
+      PlanContext context) {
+    RexBuilder rex = context.rexBuilder();
+    RelNode plan = LogicalOptimizer.pushed(LogicalFilter.create(rows, condition), context);
     var form = new PgForm.Subquery(Expr.Subquery.Kind.EXISTS, plan, correlation, List.of());
     RelDataType bool = context.types().of(BuiltinTypes.BOOL);
     return rex.makeCall(bool, new PgForm(form, bool), captured);

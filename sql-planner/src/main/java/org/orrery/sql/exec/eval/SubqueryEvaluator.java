@@ -43,6 +43,9 @@ final class SubqueryEvaluator implements Evaluator {
   /** So many rows go into a hash table in the time of a run that tests a key's rows in vain. */
   private static final double ROWS_AN_EMPTY_RUN = 1_000;
 
+  /** So many rows go into a hash table while a run finds and tests one more row of its key. */
+  private static final double ROWS_A_TESTED_ROW = 8;
+
   /** So many runs show that the outer values of {@link Subplans.Lists} seldom repeat. */
   private static final int RUNS_BEFORE_LISTS = 4_096;
 
@@ -175,9 +178,16 @@ final class SubqueryEvaluator implements Evaluator {
         return result;
       }
     }
-    return oneByOne(compared, captured, selection, count, result)
-        ? result
-        : evaluate(input, selection, count);
+    long scannedBefore = context.scannedRows();
+    if (!oneByOne(compared, captured, selection, count, result)) {
+      return evaluate(input, selection, count);
+    }
+    if (together != null) {
+      // One row for each key is part of what a run was taken to cost.
+      long further = Math.max(0, context.scannedRows() - scannedBefore - count);
+      findings().runs += further * ROWS_A_TESTED_ROW / rowsARun;
+    }
+    return result;
   }
 
   /** Runs the subquery for each row; false when it has read the rows for all keys instead. */

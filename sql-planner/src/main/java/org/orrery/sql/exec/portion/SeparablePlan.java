@@ -220,7 +220,7 @@ record SeparablePlan(
       case PhysicalPlan.Window window ->
           sorted(window.input(), window.partition(), column, order, factory);
       case PhysicalPlan.HashAggregate groups ->
-          KeySources.key(groups, column) >= 0 && groups.groupingSets().getFirst().contains(column)
+          KeySources.key(groups, column) >= 0 && groups.groupingSets().size() == 1
               ? key(groups.input(), groups.keys().get(column), order, factory)
               : null;
       case PhysicalPlan.DistinctOn first ->

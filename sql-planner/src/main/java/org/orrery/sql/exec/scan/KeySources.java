@@ -3,6 +3,7 @@ package org.orrery.sql.exec.scan;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.GapFill;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 
@@ -129,9 +130,10 @@ public final class KeySources {
         : new Source(join.left(), keys.left().get(key));
   }
 
-  /** The input column that a column of groups is a key of; else -1. */
+  /** The input column that a column of groups is a key of, in all sets; else -1. */
   public static int key(PhysicalPlan.HashAggregate groups, int column) {
-    return column < groups.keys().size() && groups.groupingSets().size() == 1
+    return column < groups.keys().size()
+            && Each.all(groups.groupingSets(), set -> set.contains(column))
         ? groups.keys().get(column)
         : -1;
   }

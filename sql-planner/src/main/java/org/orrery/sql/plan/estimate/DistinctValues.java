@@ -1,18 +1,15 @@
 package org.orrery.sql.plan.estimate;
 
-import java.util.TreeSet;
-import java.util.NavigableSet;
-import org.orrery.sql.exec.plan.ScanOrder;
-import org.orrery.data.PlainOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -23,9 +20,11 @@ import org.orrery.base.seam.ReadWaits;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.PlainOrder;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanCursor;
@@ -178,7 +177,9 @@ public final class DistinctValues {
         }
       }
       Count count = sample.count(rows, isTime(table, column) ? share(splits, starts) : 1);
-      return sample instanceof Values values && ScanOrder.isKept(values.type) && isSeries(table, column)
+      return sample instanceof Values values
+              && ScanOrder.isKept(values.type)
+              && isSeries(table, column)
           ? ofSeries(count, values, request, splits)
           : count;
     } catch (OrreryException e) {
