@@ -78,7 +78,11 @@ class RandomChosenSeriesIT extends DrawnStatements {
 
   @Test
   void chosenSeries() throws SQLException {
-    compare(() -> ofRows().formatted(chosen() + oneOf("", "", "", " AND " + ofReading("r"))));
+    compare(
+        () -> {
+          String from = chosen().replace("readings r", oneOf("readings", view()) + " r");
+          return ofRows().formatted(from + oneOf("", "", "", " AND " + ofReading("r")));
+        });
   }
 
   @Test
@@ -160,6 +164,20 @@ class RandomChosenSeriesIT extends DrawnStatements {
             + " ON q.state = s.id GROUP BY 1 ORDER BY 1");
   }
 
+  /** Something like the readings, made of them by a union, a window or groups. */
+  private String view() {
+    String keys = oneOf("device, name", "device", "name");
+    return oneOf(
+        "(SELECT * FROM readings WHERE t < 900 UNION ALL SELECT * FROM readings WHERE t > 2000)",
+        "(SELECT * FROM readings WHERE t < 900 UNION ALL SELECT max(id), t, device, name, 0, min(v)"
+            + " FROM readings WHERE t > 2900 GROUP BY t, device, name)",
+        "(SELECT id, t, device, name, state, lag(v) OVER (PARTITION BY %s ORDER BY t, id) AS v"
+                .formatted(keys)
+            + " FROM readings)",
+        "(SELECT DISTINCT ON (%1$s, state) * FROM readings ORDER BY %1$s, state, t DESC, id)"
+            .formatted(keys));
+  }
+
   /** FROM and WHERE of the readings of some devices. */
   private String chosen() {
     String devices = "FROM devices d WHERE " + ofDevice();
@@ -169,6 +187,8 @@ class RandomChosenSeriesIT extends DrawnStatements {
     return oneOf(
         joined.formatted(oneOf("JOIN", "LEFT JOIN")) + " WHERE " + ofDevice(),
         joined.formatted("JOIN") + " JOIN sites z ON z.id = d.site WHERE z.region = 'r1'",
+        "devices d JOIN %s JOIN readings r ON %s = %s WHERE z.id < 3"
+            .formatted(oneOf("sites z ON z.id = d.id", "devices z ON z.name = d.name"), own, key),
         "devices d, readings r WHERE %s = %s AND %s".formatted(key, own, ofDevice()),
         "readings r WHERE %s %s (SELECT %s %s)".formatted(own, oneOf("IN", "NOT IN"), key, devices),
         "readings r WHERE EXISTS (SELECT %s AND %s = %s)".formatted(devices, key, own),

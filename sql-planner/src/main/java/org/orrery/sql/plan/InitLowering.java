@@ -317,7 +317,8 @@ final class InitLowering {
       case PhysicalPlan.Project project ->
           isUnique(project.input(), Pipelines.input(project.expressions().get(column)));
       case HashJoin join -> {
-        int width = join.kind().givesLeft() ? join.left().types().size() : 0;
+        boolean hasLeft = join.kind().givesPairs() || join.kind().givesLeft();
+        int width = hasLeft ? join.left().types().size() : 0;
         yield column < width
             ? keepsRowsSingle(join, true) && isUnique(join.left(), column)
             : keepsRowsSingle(join, false) && isUnique(join.right(), column - width);
