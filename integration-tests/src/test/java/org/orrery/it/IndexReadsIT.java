@@ -279,6 +279,7 @@ class IndexReadsIT extends HypertableSession {
         "SELECT * FROM named ORDER BY name, t DESC LIMIT 5",
         "SELECT * FROM steps ORDER BY t DESC LIMIT 5",
         "SELECT * FROM steps WHERE t > 139000",
+        "SELECT name FROM (SELECT *, sum(v) OVER () FROM named) s WHERE t = 70000",
         "SELECT * FROM steps WHERE name ~ '1' AND t BETWEEN 500 AND 600",
         "SELECT DISTINCT ON (name) * FROM steps ORDER BY name, t DESC",
         "SELECT device, last(step, t) FROM steps GROUP BY 1",
@@ -308,6 +309,17 @@ class IndexReadsIT extends HypertableSession {
       })
   void aFewRowsLookTheirValuesUp(String query) throws SQLException {
     assertThat(rowsRead("notes", query)).isBetween(1L, ROWS / 10L);
+  }
+
+  @Test
+  void aSeriesThatJoinedTablesChooseSeveralTimesCountsAsOften() throws SQLException {
+    execute("CREATE TABLE mounts (device int, id int PRIMARY KEY)");
+    execute("INSERT INTO mounts SELECT 1, i FROM generate_series(1, 30) i");
+    String query =
+        "SELECT count(*) FROM mounts JOIN devices USING (id) JOIN series USING (device)"
+            + " WHERE name < 'd5'";
+
+    assertThat(number(query)).isEqualTo(4 * 70_000);
   }
 
   @Test

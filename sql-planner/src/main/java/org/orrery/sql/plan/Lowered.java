@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.type.BuiltinTypes;
@@ -72,6 +73,13 @@ record Lowered(PhysicalPlan plan, int[] columns) {
           columns[i] == ABSENT ? new Expr.Constant(null, type) : new Expr.Input(columns[i], type));
     }
     return new PhysicalPlan.Project(plan, outputs);
+  }
+
+  /** These rows for a node above that adds columns, of which none is read. */
+  Lowered asFirstOf(RelNode node) {
+    int[] all = Arrays.copyOf(columns, node.getRowType().getFieldCount());
+    Arrays.fill(all, columns.length, all.length, ABSENT);
+    return new Lowered(plan, all);
   }
 
   /** So many of the first logical columns. */

@@ -172,10 +172,10 @@ final class PlanLowering {
       case LogicalProject project -> project(project, needed);
       case BarrierRel barrier -> lower(barrier.getInput(), needed);
       case LogicalJoin join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
-          UnusedJoins.without(join, lower(join.getLeft(), needed));
+          lower(join.getLeft(), needed).asFirstOf(join);
       case LogicalJoin join -> joins.join(join, needed);
       case LogicalCorrelate join when UnusedJoins.isUnused(join, needed, context.catalog()) ->
-          UnusedJoins.without(join, lower(join.getLeft(), needed));
+          lower(join.getLeft(), needed).asFirstOf(join);
       case LogicalCorrelate correlate -> joins.correlate(correlate, needed);
       case LogicalAggregate aggregate -> aggregates.aggregate(aggregate, needed);
       case LogicalSort sort -> sort(sort, needed);

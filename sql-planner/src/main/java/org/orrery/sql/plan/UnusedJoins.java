@@ -1,6 +1,5 @@
 package org.orrery.sql.plan;
 
-import java.util.Arrays;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -43,12 +42,5 @@ final class UnusedJoins {
     return rows instanceof LogicalProject project
         ? isTotal(project.getInput())
         : rows instanceof LogicalAggregate total && total.getGroupCount() == 0;
-  }
-
-  /** The join's rows, which are the rows of its left input. */
-  static Lowered without(RelNode join, Lowered left) {
-    int[] columns = Arrays.copyOf(left.columns(), join.getRowType().getFieldCount());
-    Arrays.fill(columns, left.columns().length, columns.length, Lowered.ABSENT);
-    return new Lowered(left.plan(), columns);
   }
 }

@@ -24,8 +24,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.WindowCall;
 
 /**
- * Lowers window functions; calls and columns that nothing reads are left out, and so are repeated
- * calls.
+ * Lowers window functions; windows, calls and columns that nothing reads are left out, and so are
+ * repeated calls.
  */
 final class WindowLowering {
 
@@ -39,6 +39,9 @@ final class WindowLowering {
 
   Lowered window(WindowRel window, ImmutableBitSet needed) {
     int width = window.getInput().getRowType().getFieldCount();
+    if (needed.length() <= width) {
+      return plans.lower(window.getInput(), needed).asFirstOf(window);
+    }
     ImmutableBitSet used = needed.intersect(ImmutableBitSet.range(width));
     used = used.union(ImmutableBitSet.of(window.partition()));
     used = used.union(ImmutableBitSet.of(window.order().getKeys()));

@@ -12,6 +12,7 @@ import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -100,7 +101,7 @@ public record UniqueKeys(Catalog catalog) {
     }
     return known.union(
         switch (rows) {
-          case LogicalFilter _, BarrierRel _, WindowRel _ ->
+          case LogicalFilter _, LogicalSort _, BarrierRel _, WindowRel _ ->
               determined(rows.getInput(0), known.get(0, width(rows.getInput(0))));
           case LogicalProject project -> determined(project, known);
           case LogicalJoin join when join.getJoinType().projectsRight() -> determined(join, known);

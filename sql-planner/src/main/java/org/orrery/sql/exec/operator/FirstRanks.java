@@ -60,10 +60,18 @@ final class FirstRanks {
   static Operator of(Window window, List<KeyFilter> filters, OperatorFactory factory) {
     var ranks = new FirstRanks(window, filters, factory);
     Window.First first = window.first();
-    // A subquery would make the shorter plans anew for each outer row.
-    return first == null || !factory.context().isParallelSafe() || !Plans.isPure(window.input())
+    return first == null || !ranks.isWorthPlanning() || !Plans.isPure(window.input())
         ? new WindowOperator(window, factory, () -> ranks.rowsOf(window.input()))
         : ranks.start(first);
+  }
+
+  /** A subquery would make the shorter plans anew for the few rows of each outer row. */
+  private boolean isWorthPlanning() {
+    ExecutionContext context = factory.context();
+    return context.isParallelSafe()
+        || (context.hasTables()
+            && Plans.isClosed(window)
+            && Plans.tableRows(window, context.access()) >= SharedInput.LARGE_ROWS_MIN);
   }
 
   private Operator rowsOf(PhysicalPlan plan) {
