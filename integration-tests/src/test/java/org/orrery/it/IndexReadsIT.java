@@ -279,7 +279,7 @@ class IndexReadsIT extends HypertableSession {
         "SELECT * FROM named ORDER BY name, t DESC LIMIT 5",
         "SELECT * FROM steps ORDER BY t DESC LIMIT 5",
         "SELECT * FROM steps WHERE t > 139000",
-        "SELECT name FROM (SELECT *, sum(v) OVER () FROM named) s WHERE t = 70000",
+        "SELECT v FROM (SELECT *, sum(v) OVER () FROM series) s WHERE t = 70000",
         "SELECT * FROM steps WHERE name ~ '1' AND t BETWEEN 500 AND 600",
         "SELECT DISTINCT ON (name) * FROM steps ORDER BY name, t DESC",
         "SELECT device, last(step, t) FROM steps GROUP BY 1",
