@@ -3,7 +3,9 @@ package org.orrery.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import org.orrery.it.harness.RowSet;
 
 /**
@@ -29,6 +31,22 @@ abstract class DrawnStatements extends SideBySide {
           .isEqualTo(RowSet.of(theirs(), query).rows());
     } catch (SQLException e) {
       throw new SQLException(drawn, e.getSQLState(), e);
+    }
+  }
+
+  /** Compares queries in a transaction that is rolled back; the later half sees its changes. */
+  final void assertSameAround(List<String> changes, int count, Supplier<String> queries)
+      throws SQLException {
+    runOnBoth(List.of("BEGIN"));
+    try {
+      for (int i = 0; i < count; i++) {
+        if (i == count / 2) {
+          runOnBoth(changes);
+        }
+        assertSameRows(queries.get());
+      }
+    } finally {
+      runOnBoth(List.of("ROLLBACK"));
     }
   }
 }

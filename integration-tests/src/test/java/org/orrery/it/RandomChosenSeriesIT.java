@@ -56,24 +56,15 @@ class RandomChosenSeriesIT extends DrawnStatements {
     runOnBoth(List.of(READINGS.formatted(33_000, 12 * LAST_TIME), "ANALYZE"));
   }
 
-  /** Half of the queries see changes of their own transaction. */
   private void compare(Supplier<String> queries) throws SQLException {
-    runOnBoth(List.of("BEGIN"));
-    try {
-      for (int i = 0; i < QUERIES; i++) {
-        if (i == QUERIES / 2) {
-          runOnBoth(
-              List.of(
-                  "DELETE FROM readings WHERE device = 2 AND t > 2400",
-                  "UPDATE readings SET t = t + 900 WHERE id IN (3, 35999, 30004)",
-                  "UPDATE devices SET site = 3 WHERE id IN (0, 8)",
-                  "INSERT INTO devices VALUES (10, 'd10', 1, NULL)"));
-        }
-        assertSameRows(queries.get());
-      }
-    } finally {
-      runOnBoth(List.of("ROLLBACK"));
-    }
+    assertSameAround(
+        List.of(
+            "DELETE FROM readings WHERE device = 2 AND t > 2400",
+            "UPDATE readings SET t = t + 900 WHERE id IN (3, 35999, 30004)",
+            "UPDATE devices SET site = 3 WHERE id IN (0, 8)",
+            "INSERT INTO devices VALUES (10, 'd10', 1, NULL)"),
+        QUERIES,
+        queries);
   }
 
   @Test

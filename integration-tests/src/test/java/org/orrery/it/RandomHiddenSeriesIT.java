@@ -59,23 +59,14 @@ class RandomHiddenSeriesIT extends DrawnStatements {
     runOnBoth(List.of(READINGS.formatted(140_000, 12 * LAST_TIME), "ANALYZE"));
   }
 
-  /** Half of the queries see changes of their own transaction. */
   private void compare(Supplier<String> queries) throws SQLException {
-    runOnBoth(List.of("BEGIN"));
-    try {
-      for (int i = 0; i < QUERIES; i++) {
-        if (i == QUERIES / 2) {
-          runOnBoth(
-              List.of(
-                  "DELETE FROM readings WHERE device = 2 AND t > 9000",
-                  "UPDATE readings SET t = t + 3000 WHERE id IN (4, 143998, 130005)",
-                  "UPDATE devices SET site = 3 WHERE id IN (0, 8)"));
-        }
-        assertSameRows(queries.get());
-      }
-    } finally {
-      runOnBoth(List.of("ROLLBACK"));
-    }
+    assertSameAround(
+        List.of(
+            "DELETE FROM readings WHERE device = 2 AND t > 9000",
+            "UPDATE readings SET t = t + 3000 WHERE id IN (4, 143998, 130005)",
+            "UPDATE devices SET site = 3 WHERE id IN (0, 8)"),
+        QUERIES,
+        queries);
   }
 
   @Test
