@@ -55,7 +55,7 @@ final class AskedMembers extends RexShuttle {
   private final RexBuilder rex;
   private final Lowered input;
 
-  /** For expressions over the logical columns of an input, of whose plan only the size counts. */
+  /** For expressions over the logical columns of an input, whose plan tells how many rows ask. */
   AskedMembers(Lowered input, PlanLowering plans, PlanContext context) {
     this.input = input;
     this.plans = plans;
@@ -77,7 +77,7 @@ final class AskedMembers extends RexShuttle {
       return call.clone(call.getType(), Each.mapped(call.getOperands(), this::ofCondition));
     }
     Search search = search(call);
-    return search == null ? call.accept(this) : search.found;
+    return search == null ? super.visitCall(call) : search.found;
   }
 
   @Override
