@@ -2,6 +2,7 @@ package org.orrery.storage.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -72,6 +73,53 @@ class FirstRowsScanTest {
     firstRows(shards, new Snapshot(csn, 0), true);
 
     assertThat(segment.retainedBytes()).isGreaterThan(before);
+  }
+
+  @Test
+  void scansOfOneAmongManySeriesSearchASegmentOnlyOnceTheyHaveCostAShareOfThat() {
+    ShardDouble shard = shards.getFirst();
+    addManySeries(shard);
+    var one = new ColumnRange(1, bytes("tag1500"), bytes("tag1500"));
+    var none = new ColumnRange(1, bytes("zero"), bytes("zero"));
+    var kept = shard.chunk.version().segments()[0].rows().indexes().firstRows();
+
+    for (int run = 0; run < 100; run++) {
+      assertThat(firstRows(shards, new Snapshot(csn, 0), true, none)).isEmpty();
+    }
+    assertThat(firstRows(shards, new Snapshot(csn, 0), true, one))
+        .contains(new Row(99, "tag1500", 1500.0));
+    assertThat(kept).isEmpty();
+
+    for (int run = 0; run < 100; run++) {
+      assertThat(firstRows(shards, new Snapshot(csn, 0), true, one))
+          .contains(new Row(99, "tag1500", 1500.0));
+    }
+    assertThat(kept).hasSize(1);
+  }
+
+  @Test
+  void fewBlocksAreReadInThePlaceOfManyFirstRows() {
+    addManySeries(shards.getFirst());
+    var snapshot = new Snapshot(csn, 0);
+    assertThat(firstRows(shards, snapshot, true)).hasSize(3_000);
+
+    assertThat(firstRows(shards, snapshot, true, new ColumnRange(2, 1500.0, 1500.0)))
+        .contains(new Row(99, "tag1500", 1500.0))
+        .hasSizeLessThan(3_000);
+  }
+
+  private void addManySeries(ShardDouble shard) {
+    List<Row> rows = new ArrayList<>();
+    for (int i = 0; i < 300_000; i++) {
+      int tag = 1_000 + i / 100;
+      rows.add(new Row(i % 100, "tag" + tag, (double) tag));
+    }
+    append(shard, rows);
+    shard.seal(0);
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   @Test

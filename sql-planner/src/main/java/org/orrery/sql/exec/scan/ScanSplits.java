@@ -83,6 +83,7 @@ public final class ScanSplits implements SharedWork {
 
   private long givenEnd = Long.MIN_VALUE;
   private @Nullable BooleanSupplier isEnough;
+  private @Nullable ListedSeries listed;
   private @Nullable Function<Split, ScanCursor> firstRows;
   private @Nullable Runnable help;
 
@@ -158,22 +159,10 @@ public final class ScanSplits implements SharedWork {
     ScanRequest.FirstOf first = request == null || bound != null ? null : request.firstOf();
     this.isNewestFirst = first != null && first.isDescending();
     if (bound instanceof TopBound top && top.isOfLongs()) {
-      this.ordered = bestFirst(all, top.isDescending());
+      this.ordered = TopBound.bestFirst(all, top.isDescending());
     } else {
-      this.ordered = first == null ? all : bestFirst(all, isNewestFirst);
+      this.ordered = first == null ? all : TopBound.bestFirst(all, isNewestFirst);
     }
-  }
-
-  private static List<Split> bestFirst(List<Split> splits, boolean isNewestFirst) {
-    if (splits instanceof SuccessiveSplits) {
-      return isNewestFirst ? splits.reversed() : splits;
-    }
-    var sorted = new ArrayList<>(splits);
-    sorted.sort(
-        isNewestFirst
-            ? (a, b) -> Long.compare(b.chunk().rangeEnd(), a.chunk().rangeEnd())
-            : (a, b) -> Long.compare(a.chunk().rangeStart(), b.chunk().rangeStart()));
-    return sorted;
   }
 
   /**
@@ -182,6 +171,15 @@ public final class ScanSplits implements SharedWork {
    */
   public void pauseWhen(BooleanSupplier isEnough) {
     this.isEnough = isEnough;
+  }
+
+  /** Has the splits end once each of some series has its first row. */
+  void endWith(@Nullable ListedSeries series) {
+    listed = series;
+  }
+
+  @Nullable ListedSeries listed() {
+    return listed;
   }
 
   /** Whether splits are left after the reader has been given none. */
@@ -596,6 +594,10 @@ public final class ScanSplits implements SharedWork {
     while (!isClosed && nextIndex < ordered.size()) {
       Split split = ordered.get(nextIndex);
       ChunkInfo chunk = split.chunk();
+      if (listed != null && listed.excludes(chunk)) {
+        nextIndex = ordered.size();
+        return null;
+      }
       boolean isApart =
           isNewestFirst ? chunk.rangeEnd() <= givenStart : chunk.rangeStart() >= givenEnd;
       if (isApart && isEnough != null && isEnough.getAsBoolean()) {

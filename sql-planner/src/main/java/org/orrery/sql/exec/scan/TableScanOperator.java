@@ -186,6 +186,7 @@ public final class TableScanOperator implements Operator {
       request = request.with(first);
     }
     var found = new ScanSplits(request, splits, null, reads);
+    found.endWith(ListedSeries.of(scan, request, splits.size()));
     return failures.isEmpty() ? found : despite(failures, scan, factory, found);
   }
 
@@ -430,6 +431,10 @@ public final class TableScanOperator implements Operator {
       return null;
     }
     int passed = batch.size();
+    ListedSeries listed = splits.listed();
+    if (listed != null) {
+      listed.meet(batch, column -> load(block, columns, column, wanted(batch)));
+    }
     if (contenders != null) {
       contenders.select(
           batch, block.isGathered(), column -> load(block, columns, column, wanted(batch)));

@@ -1,5 +1,7 @@
 package org.orrery.sql.exec.scan;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.DoubleVector;
@@ -18,6 +20,8 @@ import org.orrery.storage.api.ChunkInfo;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanCursor.BlockStatistics;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.Split;
+import org.orrery.storage.api.SuccessiveSplits;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -188,12 +192,27 @@ public final class TopBound implements ScanBound {
 
   @Override
   public boolean excludes(ChunkInfo chunk) {
-    if (!isKnown || !isTimeColumn) {
-      return false;
+    return isKnown && isTimeColumn && isBehind(chunk, worst, isDescending);
+  }
+
+  /** Some splits from one end of their time to the other. */
+  static List<Split> bestFirst(List<Split> splits, boolean isNewestFirst) {
+    if (splits instanceof SuccessiveSplits) {
+      return isNewestFirst ? splits.reversed() : splits;
     }
+    var sorted = new ArrayList<>(splits);
+    sorted.sort(
+        isNewestFirst
+            ? (a, b) -> Long.compare(b.chunk().rangeEnd(), a.chunk().rangeEnd())
+            : (a, b) -> Long.compare(a.chunk().rangeStart(), b.chunk().rangeStart()));
+    return sorted;
+  }
+
+  /** Whether all times of a chunk come after a time in an order. */
+  static boolean isBehind(ChunkInfo chunk, long time, boolean isDescending) {
     return isDescending
-        ? chunk.rangeEnd() != Long.MAX_VALUE && chunk.rangeEnd() <= worst
-        : chunk.rangeStart() > worst;
+        ? chunk.rangeEnd() != Long.MAX_VALUE && chunk.rangeEnd() <= time
+        : chunk.rangeStart() > time;
   }
 
   @Override

@@ -80,6 +80,15 @@ public final class FirstRowsSearch {
     return new FirstRows(deleted == null ? Long.MIN_VALUE : timestamp, best.rows());
   }
 
+  /** About how many blocks {@link #find} decodes: those that have more than one key. */
+  public int mixedBlockCount() {
+    int count = 0;
+    for (int block = 0; block < Math.ceilDiv(segment.rowCount(), Batch.ROWS_MAX); block++) {
+      count += takeOneKey(block) ? 0 : 1;
+    }
+    return count;
+  }
+
   /** Adds the blocks that may have better rows at one end, unless they were added before. */
   private void search(boolean isGreatest, BitSet added, @Nullable DeletedRows deleted) {
     BestRows ofEnd = best.ofEnd(isGreatest);
@@ -105,6 +114,11 @@ public final class FirstRowsSearch {
   }
 
   private boolean isOneKeyBeaten(int block, long time, BestRows ofEnd) {
+    return takeOneKey(block) && ofEnd.beatsAtOwnEnd(numbers.of(values, 0, 1)[0], false, time);
+  }
+
+  /** Whether a block's statistics show a single key, which is then the first row of the values. */
+  private boolean takeOneKey(int block) {
     for (int i = 0; i < keys.size(); i++) {
       BlockStatistics key = segment.statistics(keys.get(i).columnId(), block);
       // The bounds of numerics do not tell 1.0 from 1.00.
@@ -118,7 +132,7 @@ public final class FirstRowsSearch {
       values.get(i).clear();
       values.get(i).set(0, key.min());
     }
-    return ofEnd.beatsAtOwnEnd(numbers.of(values, 0, 1)[0], false, time);
+    return true;
   }
 
   private void readKeys(int block) {

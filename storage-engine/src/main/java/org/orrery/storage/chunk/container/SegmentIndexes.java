@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class SegmentIndexes {
   private final SegmentFile segment;
   private final Map<List<Integer>, Optional<SegmentIndex>> known = new ConcurrentHashMap<>();
   private final Map<ScanRequest.FirstOf, FirstRows> firstRows = new ConcurrentHashMap<>();
+  private final Map<ScanRequest.FirstOf, AtomicLong> blocksBeforeSearch = new ConcurrentHashMap<>();
   private final FirstRowsWithin.Kept firstRowsWithin = new FirstRowsWithin.Kept();
   private final DeletedStretches stretches = new DeletedStretches();
   private final Map<List<Integer>, KeySieve> sieves = new ConcurrentHashMap<>();
@@ -139,6 +141,11 @@ public final class SegmentIndexes {
   /** The first rows of keys that scans have looked for, by request. */
   public Map<ScanRequest.FirstOf, FirstRows> firstRows() {
     return firstRows;
+  }
+
+  /** How many more blocks scans may read in the place of a search for first rows, by request. */
+  public Map<ScanRequest.FirstOf, AtomicLong> blocksBeforeSearch() {
+    return blocksBeforeSearch;
   }
 
   /** Bytes of heap that the first rows of keys hold, roughly. */

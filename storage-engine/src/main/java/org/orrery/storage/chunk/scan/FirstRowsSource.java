@@ -2,6 +2,7 @@ package org.orrery.storage.chunk.scan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.data.Batch;
@@ -22,6 +23,7 @@ import org.orrery.storage.chunk.container.FirstRowsWithin;
 import org.orrery.storage.chunk.container.KeyNumbers;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SeenRows;
+import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.mvcc.DeletedRows;
@@ -39,6 +41,12 @@ final class FirstRowsSource extends BlockSource {
 
   /** So many first rows are copied and tested in the time of a search for one key. */
   private static final int ROWS_A_SEARCH = 32;
+
+  /** A search that reads at most so many times the blocks of a plain scan is never put off. */
+  private static final int SEARCH_COST_MIN = 4;
+
+  /** Segments are searched in so many turns. A segment's checksum says in which. */
+  private static final int SEARCH_TURNS = 16;
 
   private final SegmentView segment;
   private final SealedRows.Reader reader;
@@ -75,7 +83,9 @@ final class FirstRowsSource extends BlockSource {
       StagedDeletes ownDeletes,
       List<BetterRows> rivals) {
     ScanRequest.FirstOf wanted = request.firstOf();
-    if (wanted == null || !canTell(segment, request, wanted)) {
+    if (wanted == null
+        || !canTell(segment, request, wanted)
+        || isSearchPutOff(segment, reader, request, wanted)) {
       return null;
     }
     FirstRows known = known(segment, reader, request, wanted, ownDeletes);
@@ -97,14 +107,58 @@ final class FirstRowsSource extends BlockSource {
         enough = better.meet(known, reader);
       }
     }
-    return enough == null
-        ? null
-        : new FirstRowsSource(
+    if (enough == null) {
+      return null;
+    }
+    var source =
+        new FirstRowsSource(
             segment,
             reader,
             request.schema(),
             enough,
             listed(enough, segment.rows(), reader, request));
+    return source.blockCount() > 1 && source.blockCount() > unprunedCount(segment, reader, request)
+        ? null
+        : source;
+  }
+
+  /**
+   * Whether the request's own blocks are read, because the segment does not know its first rows yet
+   * and finding those of all keys would take far longer. The search follows once such reads have
+   * cost a share of it. That share differs between segments, so that no one query searches them
+   * all.
+   */
+  private static boolean isSearchPutOff(
+      SegmentView segment,
+      SealedRows.Reader reader,
+      ScanRequest request,
+      ScanRequest.FirstOf wanted) {
+    SegmentIndexes kept = segment.rows().indexes();
+    ScanRequest.FirstOf byId = FirstRows.byId(request.schema(), wanted);
+    if (kept.firstRows().containsKey(byId)) {
+      return false;
+    }
+    int blockCount = unprunedCount(segment, reader, request);
+    if (blockCount == 0) {
+      return true;
+    }
+    AtomicLong left =
+        kept.blocksBeforeSearch()
+            .computeIfAbsent(byId, _ -> new AtomicLong(allowance(segment, reader, request)));
+    return left.addAndGet(-blockCount) > 0;
+  }
+
+  private static long allowance(
+      SegmentView segment, SealedRows.Reader reader, ScanRequest request) {
+    long searched = new FirstRowsSearch(segment.rows(), reader, request).mixedBlockCount();
+    long turn = 1 + Math.floorMod(segment.file().crc(), SEARCH_TURNS);
+    return searched * turn / SEARCH_TURNS / SEARCH_COST_MIN;
+  }
+
+  private static int unprunedCount(
+      SegmentView segment, SealedRows.Reader reader, ScanRequest request) {
+    // Not closed, since it shares its reader.
+    return new SegmentSource(segment, reader, Long.MAX_VALUE, request, null, null).unprunedCount();
   }
 
   /** Whether a segment has the first rows of a request at hand, and they fit into one block. */
