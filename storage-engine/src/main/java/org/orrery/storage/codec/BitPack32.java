@@ -85,6 +85,18 @@ public final class BitPack32 {
     }
   }
 
+  /** The value at an index, as an unsigned int. */
+  static int get(int[] words, int index, int width) {
+    if (width == 0) {
+      return 0;
+    }
+    int bit = index / LANES * width;
+    int shift = bit & 31;
+    int word = (bit >>> 5) * LANES + index % LANES;
+    int rest = shift + width > 32 ? words[word + LANES] << (32 - shift) : 0;
+    return ((words[word] >>> shift) | rest) & (-1 >>> (32 - width));
+  }
+
   private static void unpackRow(int[] words, int word, int shift, int mask, int[] values, int at) {
     for (int lane = 0; lane < LANES; lane++) {
       values[at + lane] = (words[word + lane] >>> shift) & mask;

@@ -75,6 +75,15 @@ public final class BitPack64 {
     }
   }
 
+  /** The value at an index. */
+  static long get(long[] words, int index, int width) {
+    int bit = index / LANES * width;
+    int shift = bit & 63;
+    int word = (bit >>> 6) * LANES + index % LANES;
+    long rest = shift + width > 64 ? words[word + LANES] << (64 - shift) : 0;
+    return ((words[word] >>> shift) | rest) & (-1L >>> (64 - width));
+  }
+
   private static void unpackRow(
       long[] words, int word, int shift, long mask, long[] values, int at) {
     for (int lane = 0; lane < LANES; lane++) {

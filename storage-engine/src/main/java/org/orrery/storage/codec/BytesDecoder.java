@@ -87,8 +87,7 @@ final class BytesDecoder {
     switch (cursor.getByte()) {
       case BytesEncoder.DICT -> decodeDictionary(cursor, rows, target);
       case BytesEncoder.ZSTD -> {
-        integers.open(cursor, rows);
-        integers.decode(lengths, 0);
+        decodeLengths(cursor, rows);
         int total = cursor.getCount(BlockLimits.BLOCK_BYTES_MAX);
         if (wanted != null && wanted.count() == 0) {
           skipFrame(cursor, total, rows, target);
@@ -97,21 +96,29 @@ final class BytesDecoder {
         }
       }
       case BytesEncoder.RAW -> {
-        integers.open(cursor, rows);
-        integers.decode(lengths, 0);
-        long total = totalLength(rows);
+        decodeLengths(cursor, rows);
+        long total = length(0, rows);
         Corruption.check(total <= cursor.remaining(), "string lengths");
         byte[] data = allocate((int) total);
         cursor.getBytes(data, 0, data.length);
         place(data, rows, target);
       }
       case BytesEncoder.FRAMES -> {
-        integers.open(cursor, rows);
-        integers.decode(lengths, 0);
+        decodeLengths(cursor, rows);
         decodeFrames(cursor, rows, wanted, target);
       }
       default -> throw Corruption.of("unknown string codec");
     }
+  }
+
+  private void decodeLengths(DecodeCursor cursor, int rows) {
+    integers.open(cursor, rows);
+    integers.decode(lengths, 0);
+    int signs = 0;
+    for (int i = 0; i < rows; i++) {
+      signs |= lengths[i];
+    }
+    Corruption.check(signs >= 0, "string length");
   }
 
   /** Leaves all values of a block with one frame empty. */
@@ -156,11 +163,7 @@ final class BytesDecoder {
       int end = first + cursor.getCount(rows - first);
       frameEnds[frame] = end;
       frameBytes[frame] = cursor.getCount(BlockLimits.BLOCK_BYTES_MAX);
-      long bytes = 0;
-      for (int row = first; row < end; row++) {
-        Corruption.check(lengths[row] >= 0, "string length");
-        bytes += lengths[row];
-      }
+      long bytes = length(first, end);
       while (wanted != null && next < wanted.count() && wanted.positions()[next] < first) {
         next++;
       }
@@ -189,7 +192,7 @@ final class BytesDecoder {
       first = end;
     }
     Corruption.check(first == rows && total <= BlockLimits.BLOCK_BYTES_MAX, "string frames");
-    place(allocate((int) totalLength(rows)), rows, target);
+    place(allocate((int) length(0, rows)), rows, target);
     readFrames(cursor, count, target);
   }
 
@@ -202,16 +205,18 @@ final class BytesDecoder {
   /** Empties the other values of a frame, so that the block's array need not have room for them. */
   private void pick(RowSelection wanted, int next, int first, int end) {
     isPartial = true;
-    for (int row = first, i = next, at = 0; row < end; row++) {
-      pickedStarts[row] = at;
-      at += lengths[row];
-      while (i < wanted.count() && wanted.positions()[i] < row) {
-        i++;
-      }
-      if (i == wanted.count() || wanted.positions()[i] != row) {
-        lengths[row] = 0;
+    int from = first;
+    int at = 0;
+    for (int i = next; i < wanted.count() && wanted.positions()[i] < end; i++) {
+      int row = wanted.positions()[i];
+      if (row >= from) {
+        pickedStarts[row] = at + (int) length(from, row);
+        at = pickedStarts[row] + lengths[row];
+        Arrays.fill(lengths, from, row, 0);
+        from = row + 1;
       }
     }
+    Arrays.fill(lengths, from, end, 0);
   }
 
   private void readPicked(DecodeCursor cursor, int frame, byte[] target, int start) {
@@ -240,17 +245,14 @@ final class BytesDecoder {
   private void readFrames(DecodeCursor cursor, int count, BytesVector target) {
     byte[] data = target.data();
     int at = 0;
-    int row = 0;
     for (int frame = 0; frame < count; frame++) {
-      int bytes = 0;
-      for (; row < frameEnds[frame]; row++) {
-        bytes += lengths[row];
-      }
       int size = frameBytes[frame];
+      int end = frameEnds[frame];
+      int bytes = size < 0 ? 0 : (int) length(frame == 0 ? 0 : frameEnds[frame - 1], end);
       if (size < 0) {
         cursor.skip(-size);
       } else if (packedLengths[frame] > 0) {
-        target.setPacked(row - 1, packed(cursor, size, packedLengths[frame]));
+        target.setPacked(end - 1, packed(cursor, size, packedLengths[frame]));
       } else if (pickedBytes[frame] > 0) {
         readPicked(cursor, frame, data, at);
       } else {
@@ -272,17 +274,17 @@ final class BytesDecoder {
     return new StringFrame(frame, length);
   }
 
-  private long totalLength(int rows) {
+  /** The bytes of the values of some rows. */
+  private long length(int from, int to) {
     long total = 0;
-    for (int i = 0; i < rows; i++) {
-      Corruption.check(lengths[i] >= 0, "string length");
+    for (int i = from; i < to; i++) {
       total += lengths[i];
     }
     return total;
   }
 
   private void place(byte[] data, int rows, BytesVector target) {
-    Corruption.check(totalLength(rows) == data.length, "string lengths");
+    Corruption.check(length(0, rows) == data.length, "string lengths");
     target.shareData(data);
     int[] offsets = target.offsets();
     int at = 0;
@@ -294,7 +296,7 @@ final class BytesDecoder {
   }
 
   private void decodeDictionary(DecodeCursor cursor, int rows, BytesVector target) {
-    int[] offsets = readOffsets(cursor, rows);
+    int[] offsets = readOffsets(cursor);
     int entries = offsets.length - 1;
     byte[] data = allocate(offsets[entries]);
     cursor.getBytes(data, 0, data.length);
@@ -310,8 +312,8 @@ final class BytesDecoder {
   }
 
   /** Where each entry of a dictionary begins, and where the last one ends. */
-  private static int[] readOffsets(DecodeCursor cursor, int rows) {
-    int entries = cursor.getCount(rows);
+  private static int[] readOffsets(DecodeCursor cursor) {
+    int entries = cursor.getCount(BlockLimits.BLOCK_ROWS_MAX);
     int[] offsets = new int[entries + 1];
     for (int entry = 0; entry < entries; entry++) {
       int end = offsets[entry] + cursor.getCount(BlockLimits.BLOCK_BYTES_MAX);

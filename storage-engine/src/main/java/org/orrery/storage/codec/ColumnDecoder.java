@@ -27,6 +27,9 @@ public final class ColumnDecoder {
   /** Most bytes of one numeric's mantissa; PostgreSQL's limit is 131,072 + 16,383 digits. */
   private static final int MANTISSA_BYTES_MAX = 1 << 16;
 
+  /** More rows are sooner taken from the whole block. */
+  private static final int PICKED_ROWS_MAX = 16;
+
   private final DecodeCursor cursor = new DecodeCursor();
   private final IntegerDecoder integers = new IntegerDecoder();
   private final BytesDecoder bytes;
@@ -37,6 +40,9 @@ public final class ColumnDecoder {
   private int rows;
   private int nullMode;
   private boolean isPartial;
+
+  /** The rows that are being decoded as if the block had no others; null for all. */
+  private @Nullable RowSelection picked;
 
   /** A decoder that takes the memory it needs. */
   public ColumnDecoder() {
@@ -66,47 +72,91 @@ public final class ColumnDecoder {
    * @return bytes the block took
    */
   public long decode(MemorySegment source, long offset, long length, Vector target) {
-    return decode(source, offset, length, null, target);
-  }
-
-  /** Decodes a block, of which only the {@code wanted} rows must have values; null for all. */
-  public long decode(
-      MemorySegment source,
-      long offset,
-      long length,
-      @Nullable RowSelection wanted,
-      Vector target) {
-    try {
-      cursor.open(source, offset, length);
-      return decode(length, wanted, target);
-    } catch (IndexOutOfBoundsException e) {
-      throw Corruption.of("value out of range").causedBy(e);
-    }
-  }
-
-  /** Decodes a block from a source that reads only the wanted parts, on demand. */
-  public long decode(
-      RemoteBytes source, long offset, long length, @Nullable RowSelection wanted, Vector target) {
-    try {
-      cursor.open(source, offset, length);
-      return decode(length, wanted, target);
-    } catch (IndexOutOfBoundsException e) {
-      throw Corruption.of("value out of range").causedBy(e);
-    }
-  }
-
-  private long decode(long length, @Nullable RowSelection wanted, Vector target) {
-    openBlock(target.kind());
-    Corruption.check(rows <= target.capacity(), "more rows than there is room for");
-    target.clear();
-    isPartial = false;
-    bytes.isPartial = false;
-    if (nullMode == SeriesPieces.MODE) {
-      decodePieces(target);
-    } else {
-      decodeRows(wanted, target);
-    }
+    open(source, offset, length);
+    decode(null, target);
     return length - cursor.remaining();
+  }
+
+  /** Goes to a block that may take so many bytes. */
+  public void open(MemorySegment source, long offset, long length) {
+    cursor.open(source, offset, length);
+  }
+
+  /** Goes to a block of a source that reads only the wanted parts, on demand. */
+  public void open(RemoteBytes source, long offset, long length) {
+    cursor.open(source, offset, length);
+  }
+
+  /**
+   * Decodes the open block, of which only the {@code wanted} rows must have values; null for all.
+   */
+  public void decode(@Nullable RowSelection wanted, Vector target) {
+    boolean _ = decode(wanted, false, target);
+  }
+
+  /**
+   * Decodes some rows of the open block, if it can without the others.
+   *
+   * @return true if they are the first rows of {@code target}, false if they are at their places
+   */
+  public boolean pick(RowSelection wanted, Vector target) {
+    return decode(wanted, wanted.count() > 0 && wanted.count() <= PICKED_ROWS_MAX, target);
+  }
+
+  private boolean decode(@Nullable RowSelection wanted, boolean mayPick, Vector target) {
+    try {
+      openBlock(target.kind());
+      Corruption.check(rows <= target.capacity(), "more rows than there is room for");
+      target.clear();
+      isPartial = false;
+      bytes.isPartial = false;
+      if (nullMode == SeriesPieces.MODE) {
+        decodePieces(target);
+      } else if (mayPick && wanted != null && canPick(target.kind())) {
+        decodePicked(wanted, target);
+        return true;
+      } else {
+        decodeRows(wanted, target);
+      }
+      return false;
+    } catch (IndexOutOfBoundsException e) {
+      throw Corruption.of("value out of range").causedBy(e);
+    }
+  }
+
+  /** A string outside a dictionary is found by the lengths of all before it. */
+  private boolean canPick(PhysicalKind kind) {
+    return nullMode != NullMask.ALL_NULL
+        && (kind != PhysicalKind.BYTES || cursor.peekByte() == BytesEncoder.DICT);
+  }
+
+  private void decodePicked(RowSelection wanted, Vector target) {
+    int[] positions = wanted.positions();
+    long nulls = 0;
+    for (int i = 0; i < wanted.count(); i++) {
+      Corruption.check(positions[i] < rows, "rows of a block");
+      nulls |= (mask[positions[i] >> 6] >>> positions[i] & 1) << i;
+    }
+    mask[0] = nulls;
+    isPartial = true;
+    picked = wanted;
+    integers.pickFrom(positions, rows);
+    try {
+      decodeRows(null, target);
+    } finally {
+      picked = null;
+      integers.pickFrom(null, 0);
+    }
+  }
+
+  /** How many values are decoded. */
+  private int count() {
+    return picked == null ? rows : picked.count();
+  }
+
+  /** Where a row of the block is among the decoded values; negative if it is none of them. */
+  private int placeOf(int row) {
+    return picked == null ? row : Arrays.binarySearch(picked.positions(), 0, picked.count(), row);
   }
 
   private void decodeRows(@Nullable RowSelection wanted, Vector target) {
@@ -142,16 +192,12 @@ public final class ColumnDecoder {
    */
   public long decodeAll(
       MemorySegment source, long offset, long length, int rowCount, Vector[] targets) {
-    try {
-      cursor.open(source, offset, length);
-      for (Vector target : targets) {
-        decode(length, null, target);
-        Corruption.check(rows == rowCount, "ragged columns");
-      }
-      return length - cursor.remaining();
-    } catch (IndexOutOfBoundsException e) {
-      throw Corruption.of("value out of range").causedBy(e);
+    open(source, offset, length);
+    for (Vector target : targets) {
+      decode(null, target);
+      Corruption.check(rows == rowCount, "ragged columns");
     }
+    return length - cursor.remaining();
   }
 
   /** Whether the block decoded last has the values of all rows, wanted or not. */
@@ -186,30 +232,30 @@ public final class ColumnDecoder {
 
   private void applyNulls(Vector target) {
     if (nullMode != NullMask.ALL_VALID) {
-      target.addNulls(mask, rows);
+      target.addNulls(mask, count());
     }
   }
 
   private void decodeBody(@Nullable RowSelection wanted, Vector target) {
     switch (target) {
       case LongVector v -> {
-        integers.open(cursor, rows);
+        integers.open(cursor, count());
         integers.decode(v.values(), 0);
       }
       case DoubleVector v -> decodeDoubles(wanted, v);
-      case BytesVector v -> bytes.decode(cursor, rows, wanted, v);
+      case BytesVector v -> bytes.decode(cursor, count(), wanted, v);
       case NumericVector v -> decodeNumerics(v);
       case IntervalVector v -> {
         decodeInts(v.months());
         decodeInts(v.days());
-        integers.open(cursor, rows);
+        integers.open(cursor, count());
         integers.decode(v.micros(), 0);
       }
     }
   }
 
   private void decodeInts(int[] target) {
-    integers.open(cursor, rows);
+    integers.open(cursor, count());
     integers.decode(target, 0);
   }
 
@@ -222,17 +268,20 @@ public final class ColumnDecoder {
     double[] target = vector.values();
     switch (codec) {
       case ColumnEncoder.DOUBLE_CONST ->
-          Arrays.fill(target, 0, rows, Double.longBitsToDouble(cursor.getLong()));
+          Arrays.fill(target, 0, count(), Double.longBitsToDouble(cursor.getLong()));
       case ColumnEncoder.DOUBLE_RAW -> {
         cursor.getLongs(longs, 0, rows);
-        for (int i = 0; i < rows; i++) {
+        for (int i = 0; picked != null && i < picked.count(); i++) {
+          longs[i] = longs[picked.positions()[i]];
+        }
+        for (int i = 0, count = count(); i < count; i++) {
           target[i] = Double.longBitsToDouble(longs[i]);
         }
       }
       case ColumnEncoder.DOUBLE_SPLIT ->
-          DoubleSplit.decode(cursor, integers, rows, longs, upper, target);
+          DoubleSplit.decode(cursor, integers, count(), longs, upper, target);
       case ColumnEncoder.DOUBLE_GRID ->
-          GridDoubles.decode(cursor, integers, rows, longs, upper, target);
+          GridDoubles.decode(cursor, integers, count(), longs, upper, target);
       default -> throw Corruption.of("unknown double codec");
     }
   }
@@ -240,49 +289,57 @@ public final class ColumnDecoder {
   private void decodeDecimals(@Nullable RowSelection wanted, DoubleVector vector) {
     int power = cursor.getByte();
     Corruption.check(power <= DoubleVector.EXPONENT_MAX, "decimal exponent");
-    integers.open(cursor, rows);
+    integers.open(cursor, count());
     int exceptions = cursor.getCount(rows);
+    int count = count();
     if (exceptions == 0 && integers.fitsInts()) {
       int from = wanted == null || wanted.count() == 0 ? 0 : wanted.positions()[0];
       int to =
-          wanted == null || wanted.count() == 0 ? rows : wanted.positions()[wanted.count() - 1] + 1;
+          wanted == null || wanted.count() == 0
+              ? count
+              : wanted.positions()[wanted.count() - 1] + 1;
       isPartial = to - from < rows;
       integers.decodeSome(vector.startDecimals(power, to), from, to);
       return;
     }
     integers.decode(longs, 0);
-    if (exceptions == 0 && Extent.of(longs, 0, rows).fitsInts()) {
-      int[] mantissas = vector.startDecimals(power, rows);
-      for (int i = 0; i < rows; i++) {
+    if (exceptions == 0 && Extent.of(longs, 0, count).fitsInts()) {
+      int[] mantissas = vector.startDecimals(power, count);
+      for (int i = 0; i < count; i++) {
         mantissas[i] = (int) longs[i];
       }
       return;
     }
     double[] target = vector.values();
-    Decimalizer.toDoubles(longs, rows, power, target, 0);
+    Decimalizer.toDoubles(longs, count, power, target, 0);
     for (int i = 0; i < exceptions; i++) {
       int position = (int) cursor.getTruncated(2);
       Corruption.check(position < rows, "exception position");
-      longs[i] = position;
+      longs[i] = placeOf(position);
     }
     for (int i = 0; i < exceptions; i++) {
-      target[(int) longs[i]] = Double.longBitsToDouble(cursor.getLong());
+      double value = Double.longBitsToDouble(cursor.getLong());
+      if (longs[i] >= 0) {
+        target[(int) longs[i]] = value;
+      }
     }
   }
 
   private void decodeNumerics(NumericVector target) {
     int form = cursor.getByte();
     if (form == DenseNumerics.ALIGNED || form == DenseNumerics.WIDE) {
-      DenseNumerics.decode(form, cursor, integers, rows, longs, target);
+      DenseNumerics.decode(form, cursor, integers, count(), longs, target);
       return;
     }
-    integers.open(form, cursor, rows);
+    integers.open(form, cursor, count());
     integers.decode(target.mantissas(), 0);
     decodeInts(target.scales());
     int bigCount = cursor.getCount(rows);
     for (int i = 0; i < bigCount; i++) {
       int row = (int) cursor.getTruncated(2);
       Corruption.check(row < rows, "numeric position");
+      // A value that is not picked is read into the first place that no picked one has.
+      row = placeOf(row) < 0 ? count() : placeOf(row);
       switch (cursor.getByte()) {
         case ColumnEncoder.NUMERIC_NAN -> target.setNumeric(row, Numeric.NAN);
         case ColumnEncoder.NUMERIC_INFINITY -> target.setNumeric(row, Numeric.INFINITY);

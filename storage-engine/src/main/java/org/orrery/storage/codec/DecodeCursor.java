@@ -124,6 +124,13 @@ public final class DecodeCursor {
     return ahead[(int) (at - aheadStart)] & 0xFF;
   }
 
+  /** The byte that {@link #getByte} gives next. */
+  int peekByte() {
+    int next = getByte();
+    position--;
+    return next;
+  }
+
   public int getInt() {
     return remote == null ? source.get(EncodeBuffer.INT, take(4)) : (int) getTruncated(4);
   }

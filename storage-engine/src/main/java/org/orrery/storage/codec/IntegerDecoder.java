@@ -6,7 +6,8 @@ import org.orrery.data.Runs;
 
 /**
  * Reads streams of {@link IntegerEncoder}. {@link #open} parses the header and copies the packed
- * words; then the values may be decoded. Allocates nothing after construction. Not thread-safe.
+ * words; then the values may be decoded, or a few {@linkplain #pickFrom picked}. Allocates nothing
+ * after construction. Not thread-safe.
  */
 final class IntegerDecoder {
 
@@ -18,6 +19,9 @@ final class IntegerDecoder {
    * run.
    */
   private static final int STEP_ROWS_MIN = 32;
+
+  /** The packed words of a block add up to less than 2^32 if they have at most so many bits. */
+  private static final int SUMMED_WIDTH_MAX = 22;
 
   private final int[] intWords = new int[BlockLimits.BLOCK_ROWS_MAX];
   private final int[] ints = new int[BlockLimits.BLOCK_ROWS_MAX];
@@ -33,6 +37,10 @@ final class IntegerDecoder {
   /** Reads the stream that a stream is made of; made when first needed. */
   private @Nullable IntegerDecoder parts;
 
+  /** The rows that streams give in the place of all their {@link #streamCount}; null for all. */
+  private int @Nullable [] picked;
+
+  private int streamCount;
   private IntegerCodec codec = IntegerCodec.CONST;
   private FittedLine line = new FittedLine(0, 0, 0);
   private long factor;
@@ -41,6 +49,18 @@ final class IntegerDecoder {
   private long first;
   private long base;
   private int exceptionCount;
+
+  /**
+   * Has the following streams give only some of their values, as if they had no others. They are
+   * then opened with the number of these.
+   *
+   * @param rows in any order; null to give all values again
+   * @param valueCount of each stream
+   */
+  void pickFrom(int @Nullable [] rows, int valueCount) {
+    picked = rows;
+    streamCount = valueCount;
+  }
 
   /** Parses a stream of {@code newCount} values (1 to 1,024) and moves the cursor behind it. */
   void open(DecodeCursor cursor, int newCount) {
@@ -51,34 +71,102 @@ final class IntegerDecoder {
   void open(int code, DecodeCursor cursor, int newCount) {
     Corruption.check(newCount > 0 && newCount <= BlockLimits.BLOCK_ROWS_MAX, "row count");
     count = newCount;
+    streamCount = picked == null ? newCount : streamCount;
     exceptionCount = 0;
     base = 0;
     codec = IntegerCodec.ofCode(code);
     switch (codec) {
       case CONST -> base = cursor.getZigZag();
-      case RAW -> openRaw(cursor);
-      case FOR, DELTA_FOR, LINEAR_FOR -> openWindow(cursor);
+      case RAW, FOR, DELTA_FOR, LINEAR_FOR -> openPacked(cursor);
       case FACTOR -> openMultiples(cursor);
       case DICTIONARY -> openDictionary(cursor);
       case CHANGES -> openChanges(cursor);
     }
   }
 
-  /** Reads a stream inside this one. Its codec has a lower number, which bounds the depth. */
+  private void openPacked(DecodeCursor cursor) {
+    int pickedCount = count;
+    count = streamCount;
+    if (codec == IntegerCodec.RAW) {
+      openRaw(cursor);
+    } else {
+      openWindow(cursor);
+    }
+    if (picked != null) {
+      keepOnly(picked, pickedCount);
+    }
+  }
+
+  /** Makes the stream a plain one of some of its values. */
+  private void keepOnly(int[] rows, int rowCount) {
+    if (codec == IntegerCodec.RAW
+        || (codec == IntegerCodec.DELTA_FOR && width > SUMMED_WIDTH_MAX)) {
+      decode(longWords, 0);
+      for (int i = 0; i < rowCount; i++) {
+        longs[i] = longWords[rows[i]];
+      }
+    } else {
+      for (int i = 0; i < rowCount; i++) {
+        longs[i] = codec == IntegerCodec.DELTA_FOR ? sumAt(rows[i]) : valueAt(rows[i]);
+      }
+    }
+    codec = IntegerCodec.RAW;
+    count = rowCount;
+    exceptionCount = 0;
+    base = 0;
+  }
+
+  private long valueAt(int row) {
+    long distance =
+        width <= Integer.SIZE
+            ? Integer.toUnsignedLong(BitPack32.get(intWords, row, width))
+            : BitPack64.get(longWords, row, width);
+    for (int i = 0; i < exceptionCount; i++) {
+      distance = positions[i] == row ? distances[i] : distance;
+    }
+    return base + distance + (codec == IntegerCodec.LINEAR_FOR ? line.at(row) : 0);
+  }
+
+  /** The value that the differences up to a row give; see {@link #sumUp}. */
+  private long sumAt(int row) {
+    long value = first + base * row;
+    if (width > 0) {
+      int summed = row - row % BitPack32.LANES;
+      value += Integer.toUnsignedLong(BitPack32.sum(intWords, summed, width));
+      for (int i = summed; i <= row; i++) {
+        value += BitPack32.get(intWords, i, width);
+      }
+    }
+    for (int i = 0; i < exceptionCount; i++) {
+      value += positions[i] <= row ? distances[i] : 0;
+    }
+    return value;
+  }
+
   private void decodePart(DecodeCursor cursor, int partCount, long[] target) {
+    decodePart(cursor, partCount, null, partCount, target);
+  }
+
+  /**
+   * Reads a stream inside this one, or some of its rows. Its codec has a lower number, which bounds
+   * the depth.
+   */
+  private void decodePart(
+      DecodeCursor cursor, int partCount, int @Nullable [] rows, int rowCount, long[] target) {
     int code = cursor.getByte();
     Corruption.check(code < codec.code(), "order of nested streams");
     if (parts == null) {
       parts = new IntegerDecoder();
     }
-    parts.open(code, cursor, partCount);
+    parts.pickFrom(rows, partCount);
+    parts.open(code, cursor, rowCount);
     parts.decode(target, 0);
   }
 
   private void openDictionary(DecodeCursor cursor) {
-    int entryCount = cursor.getCount(count);
+    int entryCount = cursor.getCount(streamCount);
     decodePart(cursor, entryCount, distances);
-    decodePart(cursor, count, longs);
+    decodePart(cursor, streamCount, picked, count, longs);
     Extent codes = Extent.of(longs, 0, count);
     Corruption.check(codes.min() >= 0 && codes.max() < entryCount, "dictionary code");
     for (int i = 0; i < count; i++) {
@@ -87,8 +175,20 @@ final class IntegerDecoder {
   }
 
   private void openChanges(DecodeCursor cursor) {
-    NullMask.decodeBits(cursor, count, longWords);
-    decodePart(cursor, NullMask.count(longWords, count) + 1, distances);
+    NullMask.decodeBits(cursor, streamCount, longWords);
+    int partCount = NullMask.count(longWords, streamCount) + 1;
+    if (picked != null) {
+      for (int i = 0; i < count; i++) {
+        int row = picked[i];
+        positions[i] =
+            NullMask.count(longWords, row & -Long.SIZE)
+                + Long.bitCount(longWords[row >> 6] << ~row);
+      }
+      Corruption.check(partCount <= streamCount, "row count");
+      decodePart(cursor, partCount, positions, count, longs);
+      return;
+    }
+    decodePart(cursor, partCount, distances);
     int last = 0;
     for (int i = 0; i < count; i++) {
       last += (int) (longWords[i >> 6] >>> i) & 1;
@@ -100,7 +200,7 @@ final class IntegerDecoder {
   private void openMultiples(DecodeCursor cursor) {
     base = cursor.getZigZag();
     factor = cursor.getVarint();
-    decodePart(cursor, count, longs);
+    decodePart(cursor, streamCount, picked, count, longs);
     multiply(longs, count, factor);
   }
 

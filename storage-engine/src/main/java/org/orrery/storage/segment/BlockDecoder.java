@@ -22,8 +22,13 @@ public final class BlockDecoder {
    */
   static final int AHEAD_BYTES_MAX = 1 << 15;
 
+  private static final Window[] NO_WINDOWS = {};
+
   private final ColumnDecoder columns;
-  private Window[] windows = new Window[0];
+  private Window[] windows = NO_WINDOWS;
+
+  /** A window that was let go. A look-up reads one block, and would make an array for each. */
+  private @Nullable Window spare;
 
   /** Stands for the file whose blocks are in the windows, as it was when they were read. */
   private @Nullable Object edition;
@@ -46,8 +51,11 @@ public final class BlockDecoder {
 
   /** Lets go of all that was read. */
   void forget() {
+    for (Window window : windows) {
+      spare = window == null ? spare : window;
+    }
     edition = null;
-    windows = new Window[0];
+    windows = NO_WINDOWS;
     columns.forget();
   }
 
@@ -64,14 +72,15 @@ public final class BlockDecoder {
   Window window(Object ofEdition, int column) {
     if (!ofEdition.equals(edition)) {
       edition = ofEdition;
-      windows = new Window[0];
+      windows = NO_WINDOWS;
     }
     if (column >= windows.length) {
       windows = Arrays.copyOf(windows, column + 1);
     }
     Window window = windows[column];
     if (window == null) {
-      window = new Window();
+      window = spare == null ? new Window() : spare.emptied();
+      spare = null;
       windows[column] = window;
     }
     return window;
@@ -92,6 +101,12 @@ public final class BlockDecoder {
     private int first;
 
     private int end;
+
+    Window emptied() {
+      first = 0;
+      end = 0;
+      return this;
+    }
 
     boolean has(int block) {
       return block >= first && block < end;

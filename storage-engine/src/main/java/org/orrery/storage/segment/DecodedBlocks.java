@@ -17,9 +17,9 @@ import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
 
 /**
- * Blocks in which single rows were looked up, kept decoded: one value costs as much to decode as
- * its block's 1,024. Scans come here only for a few long strings of a block. The oldest blocks go
- * first. Any thread; finding a block takes no lock.
+ * Blocks in which single rows were looked up, kept decoded: otherwise each value costs a read of
+ * its block and a checksum. Scans come here only for a few long strings of a block. The oldest
+ * blocks go first. Any thread; finding a block takes no lock.
  *
  * <p>Of a block of long strings only the values that were looked up are kept, each by itself: one
  * of them costs as much to unpack as its whole frame.
@@ -36,7 +36,7 @@ public final class DecodedBlocks {
    * Once there is no room, one of so many blocks is taken. Lookups all over a large table would
    * otherwise have the collector copy each block for nothing; a block in demand soon gets its turn.
    */
-  private static final int TAKEN_EVERY = 16;
+  private static final int TAKEN_EVERY = 64;
 
   /** Of these, one of so many is unpacked whole if one small frame has served the look-up. */
   private static final int WHOLE_EVERY = 8;

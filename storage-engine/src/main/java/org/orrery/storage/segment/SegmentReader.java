@@ -269,6 +269,27 @@ public final class SegmentReader implements AutoCloseable {
       @Nullable LaterReads later,
       Vector target,
       BlockDecoder decoder) {
+    try {
+      open(column, block, wanted, later, decoder).decode(wanted, target);
+    } catch (OrreryException e) {
+      throw named(e);
+    }
+    checkRows(block, decoder);
+  }
+
+  private void checkRows(int block, BlockDecoder decoder) {
+    if (decoder.columns().rows() != blockRows(block)) {
+      throw damaged("rows of a block");
+    }
+  }
+
+  /** Reads and verifies a block, and has a decoder go to it. */
+  private ColumnDecoder open(
+      int column,
+      int block,
+      @Nullable RowSelection wanted,
+      @Nullable LaterReads later,
+      BlockDecoder decoder) {
     ColumnStatistics statistics = pageOf(column, block);
     int entry = entryOf(block);
     long offset = statistics.offset(entry);
@@ -278,41 +299,35 @@ public final class SegmentReader implements AutoCloseable {
       throw damaged("block outside of the file");
     }
     ColumnDecoder columns = decoder.columns();
-    try {
-      AwayBytes away = source.away();
-      if (away != null && isReadWhole(column, block, padded, wanted)) {
-        ahead().reads(away, column, block, offset, padded);
-      }
-      if (!source.isHeld() && padded > BlockDecoder.AHEAD_BYTES_MAX) {
-        // Long strings that no reader wants are never read, once their block is verified.
-        LongBlock known = longBlocks.get(numberOf(column, block));
-        if (known == null) {
-          known = new LongBlock(source, offset, padded);
-          verify(column, block, known.crc(), statistics.crc(entry));
-          longBlocks.put(numberOf(column, block), known);
-        }
-        columns.decode(known.open(later), offset, length, wanted, target);
-      } else {
-        MemorySegment bytes = source.held();
-        long at = offset;
-        if (!source.isHeld()) {
-          BlockDecoder.Window window = decoder.window(edition, column);
-          if (!window.has(block)) {
-            int entries = Math.min(SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - block + entry);
-            window.fill(source, statistics, away == null ? entries : entry + 1, block);
-          }
-          bytes = window.bytes();
-          at -= window.start();
-        }
-        verify(column, block, Crc.of(bytes, at, padded), statistics.crc(entry));
-        columns.decode(bytes, at, length, wanted, target);
-      }
-    } catch (OrreryException e) {
-      throw named(e);
+    AwayBytes away = source.away();
+    if (away != null && isReadWhole(column, block, padded, wanted)) {
+      ahead().reads(away, column, block, offset, padded);
     }
-    if (columns.rows() != blockRows(block)) {
-      throw damaged("rows of a block");
+    if (!source.isHeld() && padded > BlockDecoder.AHEAD_BYTES_MAX) {
+      // Long strings that no reader wants are never read, once their block is verified.
+      LongBlock known = longBlocks.get(numberOf(column, block));
+      if (known == null) {
+        known = new LongBlock(source, offset, padded);
+        verify(column, block, known.crc(), statistics.crc(entry));
+        longBlocks.put(numberOf(column, block), known);
+      }
+      columns.open(known.open(later), offset, length);
+      return columns;
     }
+    MemorySegment bytes = source.held();
+    long at = offset;
+    if (!source.isHeld()) {
+      BlockDecoder.Window window = decoder.window(edition, column);
+      if (!window.has(block)) {
+        int entries = Math.min(SegmentFormat.PAGE_BLOCKS_MAX, blockCount() - block + entry);
+        window.fill(source, statistics, away == null ? entries : entry + 1, block);
+      }
+      bytes = window.bytes();
+      at -= window.start();
+    }
+    verify(column, block, Crc.of(bytes, at, padded), statistics.crc(entry));
+    columns.open(bytes, at, length);
+    return columns;
   }
 
   /** Whether all bytes of a block are likely to be read. */
@@ -412,8 +427,16 @@ public final class SegmentReader implements AutoCloseable {
     }
     BlockDecoder decoder = decoders.take();
     Vector scratch = decoder.scratch(columns().get(column).kind());
-    decode(column, block, scratch instanceof DoubleVector ? null : rows, later, scratch, decoder);
-    copy(scratch, rows, target, places, from);
+    boolean areFirst;
+    try {
+      areFirst = open(column, block, rows, later, decoder).pick(rows, scratch);
+    } catch (OrreryException e) {
+      throw named(e);
+    }
+    checkRows(block, decoder);
+    for (int i = 0; i < rows.count(); i++) {
+      target.copyFrom(scratch, areFirst ? i : rows.positions()[i], places[from + i]);
+    }
     scratch.clear();
     decoders.giveBack(decoder);
   }

@@ -63,6 +63,8 @@ class ColumnCodecTest {
     for (int i = 0; i < rows; i++) {
       assertSame(vector, from + i, decoded, i);
     }
+    PickedRows.assertSame(
+        decoder, MemorySegment.ofArray(buffer.array()).asSlice(8), decoded, random);
     return codec;
   }
 
@@ -178,12 +180,8 @@ class ColumnCodecTest {
       int[] wanted = random.ints(1 + random.nextInt(3), 0, rows).sorted().distinct().toArray();
       var target = new DoubleVector(rows);
 
-      decoder.decode(
-          MemorySegment.ofArray(buffer.array()),
-          8,
-          buffer.size() - 8,
-          new RowSelection(wanted, wanted.length),
-          target);
+      decoder.open(MemorySegment.ofArray(buffer.array()), 8, buffer.size() - 8);
+      decoder.decode(new RowSelection(wanted, wanted.length), target);
 
       for (int row : wanted) {
         assertSame(walk, row, target, row);
@@ -337,12 +335,8 @@ class ColumnCodecTest {
     roundTrip(vector, 0, 1024);
     var some = new BytesVector(1024);
 
-    decoder.decode(
-        MemorySegment.ofArray(buffer.array()),
-        8,
-        buffer.size() - 8,
-        new RowSelection(new int[] {0, 1, 333, 700, 701, 1023, -1}, 6),
-        some);
+    decoder.open(MemorySegment.ofArray(buffer.array()), 8, buffer.size() - 8);
+    decoder.decode(new RowSelection(new int[] {0, 1, 333, 700, 701, 1023, -1}, 6), some);
 
     for (int row : new int[] {0, 1, 333, 700, 701, 1023}) {
       assertSame(vector, row, some, row);
@@ -366,12 +360,8 @@ class ColumnCodecTest {
       // A row may be asked for twice.
       int[] wanted = random.ints(count, 0, 1024).sorted().toArray();
 
-      decoder.decode(
-          MemorySegment.ofArray(buffer.array()),
-          8,
-          buffer.size() - 8,
-          new RowSelection(wanted, count),
-          some);
+      decoder.open(MemorySegment.ofArray(buffer.array()), 8, buffer.size() - 8);
+      decoder.decode(new RowSelection(wanted, count), some);
 
       for (int row : wanted) {
         assertSame(vector, row, some, row);

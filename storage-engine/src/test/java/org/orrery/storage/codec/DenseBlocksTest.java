@@ -44,6 +44,7 @@ class DenseBlocksTest {
     assertThat(decoder.decode(MemorySegment.ofArray(buffer.array()), 0, buffer.size(), decoded))
         .isEqualTo(buffer.size());
     assertThat(rowsOf(decoded)).isEqualTo(rowsOf(vector));
+    PickedRows.assertSame(decoder, MemorySegment.ofArray(buffer.array()), decoded, random);
     return decoded;
   }
 

@@ -35,7 +35,7 @@ class DecodedBlocksTest {
   void aBlockInDemandGetsInWhenThereIsNoRoom() {
     offer(file, 0, 4);
 
-    for (int i = 0; i < 16; i++) {
+    for (int i = 0; i < 64; i++) {
       offer(file, 9, 10);
     }
 
