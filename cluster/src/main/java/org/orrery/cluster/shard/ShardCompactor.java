@@ -200,7 +200,7 @@ public final class ShardCompactor {
       MergedSegments taken = order == null ? null : order.take(isOver);
       MergedSegments merged = taken != null ? taken : compactor.merge(merge.input, isOver);
       if (merged != null) {
-        merge.entry.chunk.upkeep().completeIndexes(merged);
+        merge.entry.chunk.upkeep().completeIndexes(merged, manifest.segments());
       }
       return merged;
     } catch (OrreryException e) {

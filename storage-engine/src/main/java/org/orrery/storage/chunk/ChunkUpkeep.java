@@ -15,6 +15,7 @@ import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.SealedRows;
+import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.row.Translation;
 import org.orrery.storage.chunk.seal.CompactionLimits;
@@ -311,13 +312,14 @@ public final class ChunkUpkeep {
   }
 
   /**
-   * Gives a merged segment the indexes that were created during the merge, which its sources have.
-   * Any thread; after an error the segment is let go.
+   * Gives a merged segment the indexes that its sources have, though its schema lacks them. Any
+   * thread; after an error the segment is let go.
    */
-  public void completeIndexes(MergedSegments merged) {
+  public void completeIndexes(MergedSegments merged, SegmentFiles files) {
     SealedRows rows = merged.rows();
     if (rows != null) {
       try {
+        IndexNeeds.inherit(rows, merged.input(), files);
         indexes.complete(rows, merged.input().schema());
       } catch (OrreryException e) {
         rows.discard();

@@ -1,13 +1,17 @@
 package org.orrery.storage.chunk;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SealedRows;
+import org.orrery.storage.chunk.container.SegmentFiles;
 import org.orrery.storage.chunk.container.SegmentIndexes;
+import org.orrery.storage.chunk.seal.MergeInput;
 
 /**
  * Which indexes the segments of a chunk should have. A chunk learns of a new schema when a
@@ -62,6 +66,25 @@ final class IndexNeeds {
       SegmentIndexes.build(rows, next, IndexWork.PLAIN);
       built = next;
     }
+  }
+
+  /**
+   * Gives a merged segment the indexes that all its sources have. After a restart, only these files
+   * tell of an index that was created since the chunk's last write.
+   */
+  static void inherit(SealedRows rows, MergeInput input, SegmentFiles files) {
+    TableSchema schema = input.schema();
+    var further = new ArrayList<List<Integer>>();
+    for (String name : files.indexesOf(input.sources().getFirst().file().fileName())) {
+      List<Integer> index = SegmentIndexes.columnsOf(name);
+      if (!SegmentIndexes.isRetired(name)
+          && !schema.indexes().contains(index)
+          && hasColumns(schema, index)
+          && Each.all(input.sources(), source -> source.rows().indexBytes(index) > 0)) {
+        further.add(index);
+      }
+    }
+    SegmentIndexes.build(rows, schema.indexedBy(further), IndexWork.PLAIN);
   }
 
   /** Removes the index by some columns. */

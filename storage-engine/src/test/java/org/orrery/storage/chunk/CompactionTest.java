@@ -28,6 +28,7 @@ import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.Tables.Named;
 import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.container.IndexWork;
+import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.container.SegmentView;
 import org.orrery.storage.chunk.key.KeyMatches;
 import org.orrery.storage.chunk.key.KeyProbe;
@@ -248,6 +249,23 @@ class CompactionTest {
     shard.publish(shard.merge(input), 50);
 
     assertThat(shard.chunk.version().segments()[0].rows().indexes().by(List.of(3))).isNotNull();
+  }
+
+  @Test
+  void anIndexThatOnlyTheFilesTellOfIsOnTheResultOfAMerge() {
+    addSegment(0, 3000);
+    addSegment(3000, 3000);
+    SegmentView[] sources = shard.chunk.version().segments();
+    // As after a restart, the chunk does not know of these. The second was dropped long ago.
+    TableSchema both = Tables.CPU.indexedBy(List.of(List.of(3), List.of(3, 2)));
+    SegmentIndexes.build(sources[0].rows(), both, IndexWork.PLAIN);
+    SegmentIndexes.build(sources[1].rows(), both.indexedBy(List.of(List.of(3))), IndexWork.PLAIN);
+
+    assertThat(shard.compact(LIMITS, 50)).isTrue();
+
+    SegmentIndexes merged = shard.chunk.version().segments()[0].rows().indexes();
+    assertThat(merged.by(List.of(3))).isNotNull();
+    assertThat(merged.by(List.of(3, 2))).isNull();
   }
 
   @Test

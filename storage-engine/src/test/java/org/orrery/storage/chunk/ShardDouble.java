@@ -182,7 +182,7 @@ public final class ShardDouble {
     if (merged == null) {
       throw new IllegalStateException("stopped");
     }
-    chunk.upkeep().completeIndexes(merged);
+    chunk.upkeep().completeIndexes(merged, files);
     return merged;
   }
 
