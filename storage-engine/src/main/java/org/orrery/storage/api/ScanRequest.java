@@ -48,14 +48,17 @@ public record ScanRequest(
    * @param oneOf the row satisfies one of these; none when that is not known
    * @param rowIds the row has or had one of these ids, which ascend; null when it may have any
    * @param tids the row's {@link TableAccess#lastingIds lasting id} lies in this range
+   * @param areAllRead the reader is not likely to stop early, so a long search may pay
    */
   public record Lookups(
       List<TermCondition> terms,
       List<Integer> nullColumns,
       List<Branch> oneOf,
       @Nullable List<Object> rowIds,
-      TupleIds.@Nullable Range tids) {
-    private static final Lookups NONE = new Lookups(List.of(), List.of(), List.of(), null, null);
+      TupleIds.@Nullable Range tids,
+      boolean areAllRead) {
+    private static final Lookups NONE =
+        new Lookups(List.of(), List.of(), List.of(), null, null, false);
 
     public Lookups {
       terms = List.copyOf(terms);
@@ -129,19 +132,41 @@ public record ScanRequest(
     }
     boolean hasNone = terms.isEmpty() && nullColumns.isEmpty() && rowIds == null;
     Lookups lookups =
-        hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds, null);
+        hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds, null, false);
     this(schema, columns, snapshot, ranges, chunkIds, lookups, null);
   }
 
   /** This request for rows that satisfy one of some branches. */
   public ScanRequest inOneOf(List<Branch> oneOf) {
-    var more = new Lookups(lookups.terms, lookups.nullColumns, oneOf, lookups.rowIds, lookups.tids);
+    var more =
+        new Lookups(
+            lookups.terms,
+            lookups.nullColumns,
+            oneOf,
+            lookups.rowIds,
+            lookups.tids,
+            lookups.areAllRead);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 
   /** This request for rows with some tids. The lasting ids of its chunks must have been taken. */
   public ScanRequest within(TupleIds.Range tids) {
-    var more = new Lookups(lookups.terms, lookups.nullColumns, lookups.oneOf, lookups.rowIds, tids);
+    var more =
+        new Lookups(
+            lookups.terms,
+            lookups.nullColumns,
+            lookups.oneOf,
+            lookups.rowIds,
+            tids,
+            lookups.areAllRead);
+    return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
+  }
+
+  /** This request of a reader that takes all rows. */
+  public ScanRequest readToEnd() {
+    var more =
+        new Lookups(
+            lookups.terms, lookups.nullColumns, lookups.oneOf, lookups.rowIds, lookups.tids, true);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 

@@ -200,6 +200,10 @@ public final class DeleteSet {
 
   /** Whether a row is deleted for a reader. A row is deleted by one commit only. */
   public boolean isDeleted(int row, long readTimestamp) {
+    DeletedRows all = union;
+    if (all != null && !hasAfter(readTimestamp)) {
+      return all.rows().contains(row);
+    }
     int delta = find(row, mergedCount, count);
     if (delta >= 0) {
       return deltas[delta].csn <= readTimestamp;

@@ -106,11 +106,12 @@ public final class SegmentIndex {
    * The rows of the segment that are wanted.
    *
    * @param limit give up when there are more
+   * @param values takes the values of their entries; null if none are wanted
    * @return null when there are, or the file was let go
    * @throws OrreryException {@code XX001} when the file is damaged
    */
-  public @Nullable WantedRows find(KeyRanges wanted, int limit) {
-    return find(wanted, limit, null);
+  public @Nullable WantedRows find(KeyRanges wanted, int limit, @Nullable EntryValues values) {
+    return search(wanted, limit, null, values);
   }
 
   /**
@@ -119,12 +120,17 @@ public final class SegmentIndex {
    *
    * @param among ascending; null for all rows
    */
-  public @Nullable WantedRows find(KeyRanges wanted, int limit, int @Nullable [] among) {
+  public @Nullable WantedRows findAmong(KeyRanges wanted, int limit, int @Nullable [] among) {
+    return search(wanted, limit, among, null);
+  }
+
+  private @Nullable WantedRows search(
+      KeyRanges wanted, int limit, int @Nullable [] among, @Nullable EntryValues values) {
     if (!handle.tryAcquire()) {
       return null;
     }
     try {
-      return new Search(handle.reader(), wanted, limit, among, decoders).run();
+      return new Search(handle.reader(), wanted, limit, among, values, decoders).run();
     } finally {
       handle.release();
     }
@@ -289,10 +295,13 @@ public final class SegmentIndex {
   }
 
   private static final class Search {
+    private static final Vector[] NO_VECTORS = {};
+
     private final SegmentReader reader;
     private final KeyRanges wanted;
     private final int limit;
     private final int @Nullable [] among;
+    private final @Nullable EntryValues values;
     private final int[] columns;
     private final Vector[] keys;
     private final int sortedCount;
@@ -305,8 +314,10 @@ public final class SegmentIndex {
         KeyRanges wanted,
         int limit,
         int @Nullable [] among,
+        @Nullable EntryValues values,
         DecoderPool decoders) {
       this.among = among;
+      this.values = values;
       this.decoders = decoders;
       this.reader = reader;
       this.wanted = wanted;
@@ -371,6 +382,7 @@ public final class SegmentIndex {
         addAmong(among, ordinals(block).values(), first, end);
         return true;
       }
+      Vector[] taken = NO_VECTORS;
       boolean isWanted = false;
       for (int row = first; row < end; row++) {
         isWanted = areAllWanted || (isWanted && repeats(row)) || wanted.wants(keys, row);
@@ -380,13 +392,34 @@ public final class SegmentIndex {
         }
         if (ordinals == null) {
           ordinals = ordinals(block);
+          taken = values == null ? taken : taken(values.columns(), block);
         }
         if (count >= limit) {
           return false;
         }
         add((int) ordinals.values()[row]);
+        if (values != null) {
+          values.add(taken, row, (int) ordinals.values()[row]);
+        }
+      }
+      if (values != null) {
+        values.endBlock();
       }
       return true;
+    }
+
+    /** The values of some columns in the block that is being searched. */
+    private Vector[] taken(List<ColumnSchema> some, int block) {
+      var vectors = new Vector[some.size()];
+      for (int i = 0; i < vectors.length; i++) {
+        int columnId = some.get(i).columnId();
+        int place = wanted.index().indexOf(columnId);
+        vectors[i] =
+            place < keys.length
+                ? keys[place]
+                : reader.lookUp(reader.columnIndex(columnId), block, decoders);
+      }
+      return vectors;
     }
 
     /** Whether a row has the keys of the row before, which spares it the search of a list. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.roaringbitmap.PeekableIntIterator;
+import org.roaringbitmap.RoaringBitmap;
 
 /** Rows of a container among which all are that a scan wants; asked in ascending order. */
 public final class WantedRows {
@@ -90,7 +92,7 @@ public final class WantedRows {
     return rows.length <= COPIED_PER_BLOCK * blocks;
   }
 
-  /** These rows without the rows that a test rejects. */
+  /** These rows without those that a test rejects, which is asked in ascending order. */
   public WantedRows where(IntPredicate isKept) {
     var kept = new int[rows.length];
     int count = 0;
@@ -100,6 +102,16 @@ public final class WantedRows {
       }
     }
     return count == rows.length ? this : new WantedRows(kept, count);
+  }
+
+  /** These rows without some others. */
+  public WantedRows without(RoaringBitmap others) {
+    PeekableIntIterator next = others.getIntIterator();
+    return where(
+        row -> {
+          next.advanceIfNeeded(row);
+          return !next.hasNext() || next.peekNext() != row;
+        });
   }
 
   /** The rows, ascending; they belong to the caller. */

@@ -276,7 +276,9 @@ final class SegmentKeys implements AutoCloseable {
     try {
       found =
           byKey.find(
-              KeyRanges.ofKey(columnIds, Arrays.asList(columns), keys, row), Integer.MAX_VALUE);
+              KeyRanges.ofKey(columnIds, Arrays.asList(columns), keys, row),
+              Integer.MAX_VALUE,
+              null);
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;

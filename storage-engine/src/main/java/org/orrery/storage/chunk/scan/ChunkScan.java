@@ -20,7 +20,6 @@ import org.orrery.storage.chunk.container.HotView;
 import org.orrery.storage.chunk.container.PendingSegment;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentView;
-import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
@@ -171,7 +170,7 @@ public final class ChunkScan {
       ScanRequest request,
       StagedDeletes ownDeletes,
       WantedRows found,
-      @Nullable KeyRanges known) {
+      RowLookup.@Nullable Answer known) {
     long readTimestamp = request.snapshot().readTimestamp();
     long first = RowIds.sealed(segment.file().container(), 0);
     WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
@@ -409,8 +408,18 @@ public final class ChunkScan {
 
   /** The rows among a few that are not deleted. No bitmaps are merged for them. */
   private static WantedRows undeleted(
-      WantedRows few, DeleteSet committed, long readTimestamp, StagedDeletes own, long firstRowId) {
-    return few.where(
-        row -> !committed.isDeleted(row, readTimestamp) && !own.contains(firstRowId + row));
+      WantedRows found,
+      DeleteSet committed,
+      long readTimestamp,
+      StagedDeletes own,
+      long firstRowId) {
+    if (found.areFew() || committed.hasAfter(readTimestamp)) {
+      return found.where(
+          row -> !committed.isDeleted(row, readTimestamp) && !own.contains(firstRowId + row));
+    }
+    // All deletes are merged once for the newest snapshots, while each row would ask several.
+    DeletedRows deleted = committed.visible(readTimestamp);
+    WantedRows left = deleted == null ? found : found.without(deleted.rows());
+    return own.isEmpty() ? left : left.where(row -> !own.contains(firstRowId + row));
   }
 }

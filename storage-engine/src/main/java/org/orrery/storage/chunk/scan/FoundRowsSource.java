@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
@@ -12,7 +13,7 @@ import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentView;
-import org.orrery.storage.chunk.index.KeyRanges;
+import org.orrery.storage.chunk.index.EntryValues;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
@@ -24,15 +25,25 @@ import org.orrery.storage.segment.Expectation;
  */
 final class FoundRowsSource extends BlockSource {
 
+  private static final int[] NO_ENTRIES = {};
+
   private final SegmentView segment;
   private final SealedRows.Reader reader;
   private final int[] rows;
-  private final @Nullable KeyRanges known;
+  private final RowLookup.@Nullable Answer known;
+
+  /** For each row, where the values from the index have it; empty without these. */
+  private final int[] entries;
 
   private FoundRowsSource(
-      SegmentView segment, SealedRows.Reader reader, int[] rows, @Nullable KeyRanges known) {
+      SegmentView segment,
+      SealedRows.Reader reader,
+      int[] rows,
+      RowLookup.@Nullable Answer known,
+      int[] entries) {
     super(rows.length, null, null);
     this.known = known;
+    this.entries = entries;
     this.segment = segment;
     this.reader = reader;
     this.rows = rows;
@@ -41,14 +52,14 @@ final class FoundRowsSource extends BlockSource {
   /**
    * The committed ones of some rows that are not deleted; closes {@code reader}.
    *
-   * @param known ranges that all these rows are in, whose single values need not be read
+   * @param known values of these rows that need not be read
    */
   static FoundRowsSource of(
       SegmentView segment,
       SealedRows.Reader reader,
       long readTimestamp,
       WantedRows found,
-      @Nullable KeyRanges known) {
+      RowLookup.@Nullable Answer known) {
     RowVersions versions = segment.versions();
     int[] rows = found.toArray();
     int count = 0;
@@ -57,13 +68,16 @@ final class FoundRowsSource extends BlockSource {
         rows[count++] = row;
       }
     }
-    return new FoundRowsSource(segment, reader, Arrays.copyOf(rows, count), known);
+    int[] seen = Arrays.copyOf(rows, count);
+    EntryValues values = known == null ? null : known.values();
+    return new FoundRowsSource(
+        segment, reader, seen, known, values == null ? NO_ENTRIES : values.placesOf(seen));
   }
 
   @Override
   @Nullable BlockSource again() {
     SealedRows.Reader own = segment.rows().open();
-    return own == null ? null : new FoundRowsSource(segment, own, rows, known);
+    return own == null ? null : new FoundRowsSource(segment, own, rows, known, entries);
   }
 
   @Override
@@ -94,7 +108,7 @@ final class FoundRowsSource extends BlockSource {
   @Override
   void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
     target.clear();
-    Object value = known == null ? null : known.valueOf(columnId);
+    Object value = known == null ? null : known.ranges().valueOf(columnId);
     if (value != null) {
       target.fill(value, rows(block));
       return;
@@ -109,6 +123,13 @@ final class FoundRowsSource extends BlockSource {
       // What was in their place before may lie outside of the vector's data now.
       target.setAllNull(rows(block));
     }
+    Vector indexed = indexed(columnId);
+    if (indexed != null) {
+      for (int place : places) {
+        target.copyFrom(indexed, entries[first + place], place);
+      }
+      return;
+    }
     var positions = new int[count];
     for (int from = 0, end = 0; from < count; from = end) {
       int number = rows[first + places[from]] / Batch.ROWS_MAX;
@@ -119,12 +140,20 @@ final class FoundRowsSource extends BlockSource {
     }
   }
 
+  /** A column's values as the index gave them; null if it did not. */
+  private @Nullable Vector indexed(int columnId) {
+    EntryValues values = known == null ? null : known.values();
+    return values == null ? null : values.column(columnId);
+  }
+
   @Override
   void expect(ColumnSchema[] columns, int block) {
     if (reader.isAway()) {
       IntStream rest = Arrays.stream(rows, block * Batch.ROWS_MAX, rows.length);
       reader.expect(
-          List.of(columns), rest.map(row -> row / Batch.ROWS_MAX).distinct(), Expectation.LIKELY);
+          Each.kept(List.of(columns), column -> indexed(column.columnId()) == null),
+          rest.map(row -> row / Batch.ROWS_MAX).distinct(),
+          Expectation.LIKELY);
     }
   }
 

@@ -27,6 +27,7 @@ import org.orrery.storage.chunk.container.KeyBits;
 import org.orrery.storage.chunk.container.KeySieve;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
+import org.orrery.storage.chunk.index.EntryValues;
 import org.orrery.storage.chunk.index.KeyRanges;
 import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
@@ -60,6 +61,11 @@ public final class RowLookup {
 
   /** The limit for single values and lists, whose rows statistics of blocks seldom find. */
   private static final int PER_BLOCK_OF_VALUES = 12;
+
+  /**
+   * The limit where the index has all columns, so that no block is decoded, and all rows are read.
+   */
+  private static final int PER_BLOCK_OF_ENTRIES = 24;
 
   /** The limit for a plain table's list of strings or UUIDs, where a scan would hash each row. */
   private static final int PER_BLOCK_OF_STRINGS = 64;
@@ -106,9 +112,21 @@ public final class RowLookup {
   /** Whether the chunk has several segments, of which at most one has a wanted key. */
   private boolean hasRivals;
 
-  private @Nullable KeyRanges answered;
+  private @Nullable Answer answered;
+
+  /** What the last search of an index's file has taken from its entries. */
+  private @Nullable EntryValues lastValues;
+
   private boolean hasMissed;
   private boolean hasMissedKey;
+
+  /**
+   * What is known of all candidates of a segment without reading it.
+   *
+   * @param ranges they are in these
+   * @param values null if the index gave none
+   */
+  record Answer(KeyRanges ranges, @Nullable EntryValues values) {}
 
   private RowLookup(
       List<KeyRanges> keys,
@@ -221,8 +239,9 @@ public final class RowLookup {
       return found;
     }
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
+      lastValues = null;
       WantedRows ofKey = in(rows, reader, keys.get(i), keys.get(i).isOfValues());
-      answered = answered == null && ofKey != null ? keys.get(i) : answered;
+      answered = answered == null && ofKey != null ? new Answer(keys.get(i), lastValues) : answered;
       found = WantedRows.both(found, ofKey);
     }
     if (areBranchesWorth(found)) {
@@ -245,8 +264,8 @@ public final class RowLookup {
     return found;
   }
 
-  /** Ranges that all candidates of the last segment are in; null when none are known. */
-  @Nullable KeyRanges answered() {
+  /** About the candidates of the last segment; null when nothing is known. */
+  @Nullable Answer answered() {
     return answered;
   }
 
@@ -439,7 +458,11 @@ public final class RowLookup {
       return null;
     }
     try {
-      return index.find(wanted, perBlock(wanted, areScattered) * blocks(rowCount));
+      // Values serve only where one search finds all candidates.
+      boolean isAlone =
+          answered == null && Each.any(keys, key -> key.index().equals(wanted.index()));
+      lastValues = isAlone ? EntryValues.of(request, wanted) : null;
+      return index.find(wanted, perBlock(wanted, areScattered) * blocks(rowCount), lastValues);
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
@@ -454,6 +477,9 @@ public final class RowLookup {
         && wanted.ranges().getLast().anyOf() != null
         && wanted.columns().getLast().kind() == PhysicalKind.BYTES) {
       return PER_BLOCK_OF_STRINGS;
+    }
+    if (request.lookups().areAllRead() && EntryValues.areAll(request, wanted)) {
+      return PER_BLOCK_OF_ENTRIES;
     }
     return areScattered ? PER_BLOCK_OF_VALUES : PER_BLOCK;
   }

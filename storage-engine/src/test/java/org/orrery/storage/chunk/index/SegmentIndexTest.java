@@ -12,7 +12,9 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +32,8 @@ import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.storage.api.ScanCursor;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -95,6 +99,43 @@ class SegmentIndexTest {
     assertThat(Tables.rows(shard.chunk, NOW, new ColumnRange(2, 10.0, null))).hasSize(ROWS);
     var listed = new ColumnRange(2, 1.0, 4000.0, List.of(1.0, 2.5, 4000.0));
     assertThat(Tables.rows(shard.chunk, NOW, listed)).hasSize(2);
+  }
+
+  @Test
+  void anIndexWithAllColumnsThatAreReadGivesMoreRowsToAReaderThatTakesAll() {
+    fill();
+    shard.seal(10);
+    long[] deleted = {
+      Tables.scan(shard.chunk, NOW, new ColumnRange(2, 50.0, 50.0)).getFirst().rowId()
+    };
+    shard.apply((chunk, index) -> chunk.applyStageDelete(index, 20, 0, deleted));
+    shard.apply((chunk, index) -> chunk.applyResolve(index, 20, 20));
+    var range = new ColumnRange(2, 0.0, 99.0);
+    var request = new ScanRequest(Tables.CPU, new int[] {0, 2}, NOW, List.of(range), null);
+
+    Map<Object, Object> expected = new HashMap<>();
+    for (int row = 0; row < ROWS; row++) {
+      if (value(row) < 100 && value(row) != 50) {
+        expected.put((long) row, value(row));
+      }
+    }
+    assertThat(valuesByTime(request.readToEnd())).isEqualTo(expected);
+    assertThat(valuesByTime(request)).hasSize(ROWS - 1);
+  }
+
+  private Map<Object, Object> valuesByTime(ScanRequest request) {
+    Map<Object, Object> found = new HashMap<>();
+    try (ScanCursor cursor = shard.chunk.cursor(request)) {
+      while (cursor.next()) {
+        int[] visible = cursor.visible();
+        for (int i = 0; i < cursor.visibleCount(); i++) {
+          int row = visible == null ? i : visible[i];
+          found.put(
+              requireNonNull(cursor.column(0).get(row)), requireNonNull(cursor.column(1).get(row)));
+        }
+      }
+    }
+    return found;
   }
 
   @Test
