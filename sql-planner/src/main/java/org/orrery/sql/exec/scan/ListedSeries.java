@@ -39,14 +39,20 @@ final class ListedSeries {
   /** Better times are not wanted. */
   private final long edge;
 
+  /** For each key its values. */
+  private final List<List<Object>> lists;
+
+  private final List<SqlType> types;
+
+  /** All combinations of the values; made when the first rows come. */
   @GuardedBy("this")
-  private final KeyTable series;
+  private @Nullable KeyTable series;
 
   @GuardedBy("this")
   private final BitSet met = new BitSet();
 
   @GuardedBy("this")
-  private int[] numbers;
+  private int[] numbers = new int[0];
 
   /** The worst of the times at which the series were met. */
   @GuardedBy("this")
@@ -61,9 +67,8 @@ final class ListedSeries {
     this.isNewestFirst = first.isDescending();
     this.worst = isNewestFirst ? Long.MAX_VALUE : Long.MIN_VALUE;
     this.edge = edge instanceof Long time ? time : worst;
-    this.series = new KeyTable(Each.mapped(keyColumns, scan.columnTypes()::get));
-    this.numbers = new int[(int) combinationCount(lists)];
-    series.assign(combinations(lists, series.types()), null, numbers.length, numbers);
+    this.lists = lists;
+    this.types = Each.mapped(keyColumns, scan.columnTypes()::get);
   }
 
   /** Null unless the request lists the values of all its keys, and they fit into a batch. */
@@ -126,7 +131,7 @@ final class ListedSeries {
     return count;
   }
 
-  private static Vector[] combinations(List<List<Object>> lists, List<SqlType> types) {
+  private KeyTable combinations() {
     int count = (int) combinationCount(lists);
     var columns = new Vector[lists.size()];
     for (int i = 0, run = 1; i < columns.length; run *= lists.get(i++).size()) {
@@ -135,7 +140,9 @@ final class ListedSeries {
         columns[i].set(row, lists.get(i).get(row / run % lists.get(i).size()));
       }
     }
-    return columns;
+    var all = new KeyTable(types);
+    all.assign(columns, null, count, new int[count]);
+    return all;
   }
 
   /**
@@ -152,6 +159,7 @@ final class ListedSeries {
   }
 
   private synchronized void meet(Batch rows, Vector[] keys, LongVector times) {
+    series = series == null ? combinations() : series;
     numbers = numbers.length < rows.size() ? new int[rows.size()] : numbers;
     series.find(keys, rows.selection(), rows.size(), numbers);
     for (int i = 0; i < rows.size(); i++) {

@@ -171,6 +171,7 @@ public final class ScanSplits implements SharedWork {
    */
   public void pauseWhen(BooleanSupplier isEnough) {
     this.isEnough = isEnough;
+    listed = null;
   }
 
   /** Has the splits end once each of some series has its first row. */
