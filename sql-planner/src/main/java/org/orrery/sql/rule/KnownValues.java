@@ -24,10 +24,12 @@ import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
+import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.Reevaluation;
+import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.function.FunctionDef;
 
@@ -164,6 +166,10 @@ public final class KnownValues {
       }
       case BarrierRel _, LogicalCorrelate _ ->
           new Known(with(node, rels(inputs)), inputs.getFirst().facts());
+      case WindowRel _, DistinctOnRel _ ->
+          new Known(
+              with(node, rels(inputs)),
+              Each.kept(inputs.getFirst().facts(), fact -> isKey(node, fact.column())));
       case LogicalUnion union when union.all -> new Known(with(node, rels(inputs)), common(inputs));
       case LogicalJoin join -> join(join, inputs.get(0), inputs.get(1));
       default -> new Known(with(node, rels(inputs)), List.of());
@@ -246,7 +252,12 @@ public final class KnownValues {
       List<Fact> facts, Equality by, Known input, RexNode operand, List<RexNode> conditions) {
     int column = indexOf(operand);
     List<Fact> own = input.of(column);
-    if (facts.isEmpty() || Each.any(own, Fact::isValue) || !isOfScan(input.rel(), column)) {
+    // A condition on an outer row would stay above a window.
+    boolean passesKeys =
+        Each.none(facts, fact -> OuterValues.isReadBy(fact.value(), OuterValues.OF_ANY));
+    if (facts.isEmpty()
+        || Each.any(own, Fact::isValue)
+        || !isOfScan(input.rel(), column, passesKeys)) {
       return;
     }
     RexNode reference = context.rexBuilder().makeInputRef(input.rel(), column);
@@ -284,31 +295,42 @@ public final class KnownValues {
     return Objects.requireNonNull(PgForm.column(operand)).getIndex();
   }
 
-  private static boolean isOfScan(RelNode node, int column) {
+  private static boolean isOfScan(RelNode node, int column, boolean passesKeys) {
     return switch (node) {
-      case LogicalFilter _, BarrierRel _ -> isOfScan(node.getInput(0), column);
+      case LogicalFilter _, BarrierRel _ -> isOfScan(node.getInput(0), column, passesKeys);
       case LogicalProject project ->
           project.getProjects().get(column) instanceof RexInputRef reference
-              && isOfScan(project.getInput(), reference.getIndex());
+              && isOfScan(project.getInput(), reference.getIndex(), passesKeys);
       case LogicalJoin join -> {
         int width = join.getLeft().getRowType().getFieldCount();
         yield column < width
             ? join.getJoinType() != JoinRelType.RIGHT
                 && join.getJoinType() != JoinRelType.FULL
-                && isOfScan(join.getLeft(), column)
-            : join.getJoinType() == JoinRelType.INNER && isOfScan(join.getRight(), column - width);
+                && isOfScan(join.getLeft(), column, passesKeys)
+            : join.getJoinType() == JoinRelType.INNER
+                && isOfScan(join.getRight(), column - width, passesKeys);
       }
       case LogicalCorrelate lateral ->
           column < lateral.getLeft().getRowType().getFieldCount()
-              && isOfScan(lateral.getLeft(), column);
+              && isOfScan(lateral.getLeft(), column, passesKeys);
       case LogicalAggregate aggregate ->
           isPlain(aggregate)
               && column < aggregate.getGroupCount()
-              && isOfScan(aggregate.getInput(), aggregate.getGroupSet().nth(column));
+              && isOfScan(aggregate.getInput(), aggregate.getGroupSet().nth(column), passesKeys);
+      case WindowRel _, DistinctOnRel _ ->
+          passesKeys && isKey(node, column) && isOfScan(node.getInput(0), column, true);
       case LogicalUnion union ->
-          union.all && union.getInputs().stream().allMatch(each -> isOfScan(each, column));
+          union.all
+              && union.getInputs().stream().allMatch(each -> isOfScan(each, column, passesKeys));
       default -> node.getInputs().isEmpty();
     };
+  }
+
+  /** Whether a column is one of those by which a window or DISTINCT ON tells its groups. */
+  private static boolean isKey(RelNode node, int column) {
+    return node instanceof WindowRel window
+        ? window.partition().contains(column)
+        : ((DistinctOnRel) node).keys().contains(column);
   }
 
   /** Whether a grouping has one set of keys, so that no key is made NULL. */
