@@ -32,6 +32,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.HashJoin.Keys;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.set.DistinctElements;
 import org.orrery.sql.plan.estimate.ColumnSource;
 import org.orrery.sql.rule.CorrelatedRows;
@@ -44,6 +45,9 @@ final class JoinLowering {
   private static final double ROWS_MIN = 10;
 
   private static final double PAIRS_MIN = 100_000;
+
+  /** As many as a function in FROM is taken to give. */
+  private static final double FEW_ROWS_MAX = 1_000;
 
   /** Pairs whose arrays or documents are compared in the time of one look-up by terms. */
   private static final double PAIRS_A_LOOKUP = 50;
@@ -301,6 +305,20 @@ final class JoinLowering {
     return areMany(arrayRows, valueRows) && arrayRows * ROWS_A_LOOKUP >= valueRows;
   }
 
+  /**
+   * Whether a loop pairs a large table with a few rows, such as thresholds, patterns or an average.
+   * It would read all of the table, and on one thread.
+   */
+  private boolean isLargeWithFew(PhysicalPlan.NestedLoop all) {
+    double left = context.estimates().rows(all.left());
+    double right = context.estimates().rows(all.right());
+    return Math.max(left, right) >= PAIRS_MIN
+        && Math.min(left, right) <= FEW_ROWS_MAX
+        && (left > right || all.kind().givesPairs())
+        && Pipelines.joinedScan(left > right ? all.left() : all.right()) != null
+        && Plans.expressions(all).stream().allMatch(Pipelines::isParallelSafe);
+  }
+
   /** A loop keeps all right rows, however few the left ones are. */
   private static boolean isLoopCostly(JoinKind kind, double leftRows, double rightRows) {
     return areMany(leftRows, rightRows) || (kind.givesPairs() && rightRows >= PAIRS_MIN);
@@ -364,7 +382,9 @@ final class JoinLowering {
     } else {
       var all = new PhysicalPlan.NestedLoop(kind, leftPlan, rightPlan, -1, residual);
       plan = isClueBest(all) ? all : loops.of(all, condition.isUnguarded());
-      if (plan.equals(all) && isLoopCostly(kind, rows(left), rows(right)) && clue(all) != null) {
+      if (plan.equals(all)
+          && (isLargeWithFew(all)
+              || (isLoopCostly(kind, rows(left), rows(right)) && clue(all) != null))) {
         // A hash join keeps the smaller side, and threads share the other.
         return join(kind, left, right, condition.withEmptyKey());
       }

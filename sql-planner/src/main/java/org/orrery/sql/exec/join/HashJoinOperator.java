@@ -13,6 +13,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.storage.api.DerivedValues;
 
 /**
@@ -27,6 +28,9 @@ public final class HashJoinOperator implements Operator {
   /** Where one partner decides a left row, so many are tested for all rows before any others. */
   private static final int FIRST_PARTNERS = 4;
 
+  /** So many kept rows are tested in layers sooner than in pairs up to the first partner. */
+  private static final int TESTED_ROWS_MAX = 16;
+
   /** The groups of a smaller join come in the order of its left rows, as people expect. */
   private static final int ROWS_BEFORE_LAYERS = 8 * Batch.ROWS_MAX;
 
@@ -35,6 +39,10 @@ public final class HashJoinOperator implements Operator {
 
   private final JoinBuild build;
   private final boolean isOneEnough;
+
+  /** Whether a semi or anti join may go on with rows that have a partner, which saves copies. */
+  private final boolean testsAllPartners;
+
   private final boolean decidesRight;
   private final @Nullable UndecidedRows undecided;
   private final Operators factory;
@@ -133,6 +141,11 @@ public final class HashJoinOperator implements Operator {
             () -> completePaired(null));
     pairs.copyOnly(read, build.columns());
     this.isOneEnough = join.kind() == JoinKind.SEMI || join.kind() == JoinKind.ANTI;
+    this.testsAllPartners =
+        isOneEnough
+            && join.residual() != null
+            && Pipelines.isParallelSafe(join.residual())
+            && build.rows().rowCount() <= TESTED_ROWS_MAX;
     this.decidesRight = join.kind() == JoinKind.RIGHT_SEMI || join.kind() == JoinKind.RIGHT_ANTI;
     JoinCandidates narrowed = build.candidates();
     this.undecided =
@@ -332,10 +345,12 @@ public final class HashJoinOperator implements Operator {
 
   private boolean suitsLayers() {
     JoinKind kind = build.join().kind();
-    return needs != null
-        && needs != Needs.ROWS_IN_ORDER
+    boolean givesAnyOrder =
+        needs != null
+            && needs != Needs.ROWS_IN_ORDER
+            && (kind == JoinKind.INNER || kind == JoinKind.LEFT);
+    return (givesAnyOrder || testsAllPartners)
         && leftRowCount > ROWS_BEFORE_LAYERS
-        && (kind == JoinKind.INNER || kind == JoinKind.LEFT)
         && tables.size() == 1
         && finders[0].runCount() > 0
         && foundCounts[0] >= LAYER_ROWS_MIN
@@ -354,7 +369,7 @@ public final class HashJoinOperator implements Operator {
     if (output != null) {
       pairs.noteMatched(output);
     }
-    return output;
+    return isOneEnough ? null : output;
   }
 
   private void beginPass(int skipped, int tried) {
