@@ -26,6 +26,7 @@ import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
+import org.orrery.sql.exec.stream.RowsInTurn;
 
 /**
  * Joins each left row with all right rows. An independent right input is kept; a dependent one runs
@@ -109,6 +110,9 @@ final class NestedLoopOperator implements Operator {
 
   private int listIndex;
 
+  /** Gives all rows in the place of this loop, for a reader that needs no order. */
+  private @Nullable Operator inTurn;
+
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
     this(join, factory, left, null);
@@ -179,6 +183,9 @@ final class NestedLoopOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
+    if (needs == Needs.ROWS && leftBatch == null && inTurn == null) {
+      inTurn = RowsInTurn.of(join, left, factory);
+    }
   }
 
   private boolean isCorrelated() {
@@ -187,6 +194,10 @@ final class NestedLoopOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return inTurn == null ? nextPairs() : inTurn.next();
+  }
+
+  private @Nullable Batch nextPairs() {
     while (true) {
       factory.context().checkCancelled();
       if (leftBatch == null) {
@@ -483,6 +494,7 @@ final class NestedLoopOperator implements Operator {
     listed = null;
     runBatch = null;
     runIndex = 0;
+    inTurn = null;
     if (!isRightKept || (candidates != null && !isIndexFixed)) {
       forgetRight();
     }

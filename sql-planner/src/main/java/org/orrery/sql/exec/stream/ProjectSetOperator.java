@@ -2,6 +2,7 @@ package org.orrery.sql.exec.stream;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -45,12 +46,18 @@ public final class ProjectSetOperator implements Operator {
   private boolean isStarted;
   private long ordinality;
 
+  /** Makes what gives all rows in the place of the calls, for a reader that needs no order. */
+  private Supplier<@Nullable Operator> unordered = () -> null;
+
+  private @Nullable Operator inTurn;
+
   /** The error of a call, held back until the rows before it have been passed on. */
   private @Nullable OrreryException failure;
 
   /** The functions of a select list, each of which gives one column. */
   public ProjectSetOperator(PhysicalPlan.ProjectSet plan, Operators factory, Operator input) {
     this(plan.calls(), factory, input, plan.input().types().size());
+    this.unordered = () -> RowsInTurn.of(plan, input, factory);
   }
 
   /** The same behind the first {@code inputWidth} columns of an input. */
@@ -86,10 +93,17 @@ public final class ProjectSetOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
+    if (needs == Needs.ROWS && batch == null && inTurn == null) {
+      inTurn = unordered.get();
+    }
   }
 
   @Override
   public @Nullable Batch next() {
+    return inTurn == null ? nextOfCalls() : inTurn.next();
+  }
+
+  private @Nullable Batch nextOfCalls() {
     while (failure == null) {
       context.checkCancelled();
       int rowsMax = Batch.ROWS_MAX;
@@ -166,6 +180,7 @@ public final class ProjectSetOperator implements Operator {
     batch = null;
     isStarted = false;
     failure = null;
+    inTurn = null;
     return input.rewind();
   }
 
