@@ -25,6 +25,11 @@ class RandomFewRowsIT extends DrawnStatements {
             CREATE TABLE few AS SELECT 'k' || g AS k, nullif(g * 17, 34) AS x
             FROM generate_series(1, 5) g
             """,
+            """
+            CREATE TABLE changes AS SELECT g / 5 AS part, g * 1801 AS x, 'k' || g % 4 AS k
+            FROM generate_series(1, 60) g
+            """,
+            "CREATE INDEX ON changes (part, x)",
             "ANALYZE"));
     run(ours(), "CHECKPOINT");
 
@@ -58,6 +63,13 @@ class RandomFewRowsIT extends DrawnStatements {
         grouped("big, " + few),
         "SELECT id, k FROM big %s %s ON %s ORDER BY 1 DESC, 2 LIMIT 9"
             .formatted(kind, few, condition),
+        grouped(
+            "big %s LATERAL (SELECT * FROM changes c WHERE c.part = w AND c.x %s id%s ORDER BY x %s) c ON true"
+                .formatted(
+                    oneOf("JOIN", "LEFT JOIN"),
+                    oneOf("<=", ">"),
+                    oneOf("", "", " AND c.x % 101 > v"),
+                    oneOf("DESC LIMIT 1", "LIMIT 2"))),
         "SELECT w, count(*), sum(id) FROM big WHERE %s GROUP BY 1 ORDER BY 1".formatted(exists),
         "SELECT id FROM big WHERE %s AND id %% 10 = 1 ORDER BY 1".formatted(exists));
   }

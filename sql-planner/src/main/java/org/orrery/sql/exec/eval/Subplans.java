@@ -66,6 +66,12 @@ public interface Subplans {
   int keptScanCount();
 
   /**
+   * Says that lists have cost as much as so many further runs of a plan. True if the rows for all
+   * outer rows were read because of that, as for the last row before each outer row's time.
+   */
+  boolean keepsAfter(PhysicalPlan plan, long startCount);
+
+  /**
    * Reads the rows of a plan whose first columns have the keys of some outer rows. Other rows may
    * come too.
    *

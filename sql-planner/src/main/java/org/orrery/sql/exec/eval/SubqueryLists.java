@@ -6,14 +6,25 @@ import org.orrery.sql.exec.plan.Plans;
 
 /** The {@link Subplans.Lists} of a subquery or a LATERAL, made once enough outer rows ask. */
 public final class SubqueryLists {
+
+  /** So many lists are looked up in the time of a single run. */
+  private static final int LISTS_A_RUN = 8;
+
+  /** Lists that are looked up between two offers to read their table once instead. */
+  private static final int LISTS_AN_OFFER = 8_192;
+
   private final Subplans operators;
   private final PhysicalPlan plan;
   private final int correlation;
   private final Subplans.Need need;
   private long askedCount;
+  private int listedCount;
   private boolean isMade;
   private int keptScanCount;
   private Subplans.@Nullable Lists lists;
+
+  /** The lists that those in memory have replaced. They return if these give up. */
+  private Subplans.@Nullable Lists lookedUp;
 
   /** See {@link Subplans#lists}. */
   public SubqueryLists(Subplans operators, PhysicalPlan plan, int correlation, Subplans.Need need) {
@@ -30,6 +41,10 @@ public final class SubqueryLists {
     if (rowCount < Subplans.LISTED_MIN) {
       return null;
     }
+    if (lookedUp != null && lists != null && !lists.looksUp()) {
+      lists = lookedUp;
+      lookedUp = null;
+    }
     if (keptScanCount != operators.keptScanCount()) {
       keptScanCount = operators.keptScanCount();
       isMade &= (lists != null && lists.looksUp()) || !Plans.scansStorage(plan);
@@ -41,6 +56,18 @@ public final class SubqueryLists {
             || Plans.readsSeveral(plan))) {
       isMade = true;
       lists = operators.lists(plan, correlation, need);
+    }
+    listedCount += lists != null && lists.looksUp() ? rowCount : 0;
+    if (listedCount >= LISTS_AN_OFFER) {
+      Subplans.Lists inMemory =
+          operators.keepsAfter(plan, listedCount / LISTS_A_RUN)
+              ? operators.lists(plan, correlation, need)
+              : null;
+      if (inMemory != null) {
+        lookedUp = lists;
+        lists = inMemory;
+      }
+      listedCount = 0;
     }
     return lists;
   }

@@ -26,6 +26,12 @@ final class SliceRuns {
   /** A search costs the same for few keys, so the first one asks for about so many rows. */
   private static final int FIRST_SEARCH_ROWS = 8_192;
 
+  /** While no outer rows have the same values, up to so many slices pass between two checks. */
+  private static final int UNASKED_MAX = 16;
+
+  /** Fewer rows without equal values tell nothing of the next ones. */
+  private static final int UNIQUE_ROWS_MIN = 256;
+
   private final List<SqlType> types;
   private final OuterSlice slice;
   private final Operator top;
@@ -37,6 +43,12 @@ final class SliceRuns {
   private int sliceRows;
 
   private long listCount;
+
+  /** How many slices in a row had no two rows with the same values. */
+  private int unsharedCount;
+
+  /** For how many slices it is not asked whether they have. */
+  private int unaskedCount;
 
   /**
    * Runs for a plan whose single lists have these types.
@@ -91,12 +103,21 @@ final class SliceRuns {
     return owners == null ? lists : lists.picked(owners);
   }
 
-  /** The owners of as many first rows as fit a slice; null if rows cannot share owners. */
+  /** The owners of as many first rows as fit a slice; null if rows share no owners. */
   private int @Nullable [] ownersOf(Batch rows) {
+    if (unaskedCount > 0) {
+      unaskedCount--;
+      return null;
+    }
     int[] numbers = slice.numberValues(rows);
     if (numbers == null) {
       return null;
     }
+    // Values are numbered in the order in which they come.
+    boolean areUnique =
+        numbers.length >= UNIQUE_ROWS_MIN && numbers[numbers.length - 1] == numbers.length - 1;
+    unsharedCount = areUnique ? Math.min(UNASKED_MAX, unsharedCount + 1) : 0;
+    unaskedCount = Math.max(0, unsharedCount - 1);
     int count = 0;
     while (count < numbers.length && numbers[count] < sliceRows) {
       count++;

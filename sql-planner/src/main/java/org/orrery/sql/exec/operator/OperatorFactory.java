@@ -413,6 +413,11 @@ public final class OperatorFactory implements Portioning.Factory {
     return repeatedScans == null ? 0 : repeatedScans.keptCount();
   }
 
+  @Override
+  public boolean keepsAfter(PhysicalPlan plan, long startCount) {
+    return repeatedScans().keepsAfter(plan, startCount);
+  }
+
   RepeatedScans repeatedScans() {
     repeatedScans = repeatedScans == null ? new RepeatedScans(this) : repeatedScans;
     return repeatedScans;

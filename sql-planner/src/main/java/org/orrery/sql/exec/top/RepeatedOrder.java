@@ -199,7 +199,22 @@ public final class RepeatedOrder {
 
   /** The limit's rows for the row around that is bound now; null when a plain run is better. */
   public @Nullable Operator start() {
-    starts++;
+    Groups kept = after(1);
+    if (kept == null) {
+      return null;
+    }
+    kept.begin();
+    current = new Run(kept);
+    return current;
+  }
+
+  /** Counts work done otherwise as starts, if the row around says where the order begins. */
+  boolean isKeptAfter(long startCount) {
+    return !edges.isEmpty() && groups == null && after(startCount) != null;
+  }
+
+  private @Nullable Groups after(long startCount) {
+    starts += startCount;
     isHopeless |=
         factory.context().isOutdated(limit) || (groups != null && groups.isSearchedLong());
     if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
@@ -210,12 +225,7 @@ public final class RepeatedOrder {
     } catch (OrreryException e) {
       giveUp(e);
     }
-    if (groups == null) {
-      return null;
-    }
-    groups.begin();
-    current = new Run(groups);
-    return current;
+    return groups;
   }
 
   /** The rows for all rows around, if they were read and the scan alone tests them; else null. */

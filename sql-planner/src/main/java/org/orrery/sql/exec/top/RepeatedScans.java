@@ -49,6 +49,15 @@ public final class RepeatedScans {
             scan, _ -> new RepeatedRanges(plan, scan, factory, this::noteKept));
   }
 
+  /** See {@link Subplans#keepsAfter}. */
+  public boolean keepsAfter(PhysicalPlan plan, long startCount) {
+    if (plan instanceof PhysicalPlan.Project project) {
+      return keepsAfter(project.input(), startCount);
+    }
+    RepeatedOrder order = plan instanceof PhysicalPlan.Limit limit ? order(limit) : null;
+    return order != null && order.isKeptAfter(startCount);
+  }
+
   private void noteKept() {
     keptCount++;
   }
