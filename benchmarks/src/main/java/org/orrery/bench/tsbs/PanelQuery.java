@@ -55,6 +55,24 @@ enum PanelQuery implements FixedQuery {
       """
       SELECT tags_id, stddev(usage_user) FROM cpu GROUP BY 1 ORDER BY 1
       """),
+  LEVELS(
+      """
+      SELECT name, count(*) FROM cpu
+        JOIN (VALUES ('low', 0, 30), ('middle', 30, 70), ('high', 70, 101)) l (name, low, high)
+          ON usage_user >= low AND usage_user < high GROUP BY 1 ORDER BY 1
+      """),
+  OUTLIERS(
+      """
+      SELECT tags_id, count(*)
+        FROM cpu, (SELECT avg(usage_user) AS mean, stddev(usage_user) AS spread FROM cpu) s
+        WHERE abs(usage_user - mean) > 1.6 * spread GROUP BY 1 ORDER BY 1
+      """),
+  COLUMNS_AS_ROWS(
+      """
+      SELECT metric, avg(value) FROM cpu, LATERAL (
+          VALUES ('user', usage_user), ('system', usage_system), ('idle', usage_idle)
+        ) m (metric, value) GROUP BY 1 ORDER BY 1
+      """),
   COUNTERS(
       """
       SELECT tags_id, delta(counter_agg(time, usage_user)) FROM cpu GROUP BY 1 ORDER BY 1
