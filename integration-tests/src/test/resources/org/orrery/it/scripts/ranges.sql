@@ -181,3 +181,14 @@ select array_agg(a) from (values (array[1,2]), (null)) v(a);
 select array_agg(a order by a desc) from (values (array['a','b']), (array['c','d'])) v(a);
 --> (array_agg _text)
 --> {{c,d},{a,b}}
+select r, string_agg((r @> t)::int::text, '' order by t), string_agg((t <@ tstzmultirange(r, '[2024-01-03,infinity)'))::int::text, '' order by t) from unnest(array['empty', '(,)', '(-infinity,infinity)', '[infinity,infinity]', '(infinity,)', '(,-infinity)', '(2024-01-01,2024-01-01 00:00:00.000001)', '(2024-01-01,2024-01-02]', '[2024-01-01,2024-01-03)']::tstzrange[]) r, unnest(array['-infinity', '2024-01-01', '2024-01-01 00:00:00.000001', '2024-01-02', '2024-01-03', 'infinity']::timestamptz[]) t group by 1 order by 1;
+--> (r tstzrange, string_agg text, string_agg text)
+--> empty | 000000 | 000010
+--> (,-infinity) | 000000 | 000010
+--> (,) | 111111 | 111111
+--> (-infinity,infinity) | 011110 | 011110
+--> ["2024-01-01 00:00:00+00","2024-01-03 00:00:00+00") | 011100 | 011110
+--> ("2024-01-01 00:00:00+00","2024-01-01 00:00:00.000001+00") | 000000 | 000010
+--> ("2024-01-01 00:00:00+00","2024-01-02 00:00:00+00"] | 001100 | 001110
+--> [infinity,infinity] | 000001 | 000011
+--> (infinity,) | 000000 | 000010

@@ -3,6 +3,7 @@ package org.orrery.sql.function.scalar;
 import static org.orrery.sql.function.kernel.Kernels.textAt;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -12,6 +13,7 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.BuiltinTypes;
@@ -273,12 +275,43 @@ public final class RangeFunctions {
   private static ScalarKernel element(int range, int element) {
     return Kernels.typed(
         (types, _) ->
-            Kernels.test(
-                range,
-                ranges(types, range),
-                (ranges, a, row) ->
-                    Ranges.contains(
-                        ranges, Objects.requireNonNull(a[element].get(row)), types.get(element))));
+            types.get(element).kind() == PhysicalKind.LONG
+                    && !TypeOrder.isUnsigned(types.get(element))
+                ? Kernels.test(
+                    range,
+                    (a, row) -> ends(RangeValue.all(types.get(range), a[range], row)),
+                    (ends, a, row) -> isWithin(ends, ((LongVector) a[element]).getLong(row)))
+                : Kernels.test(
+                    range,
+                    ranges(types, range),
+                    (ranges, a, row) ->
+                        Ranges.contains(
+                            ranges,
+                            Objects.requireNonNull(a[element].get(row)),
+                            types.get(element))));
+  }
+
+  /** The least and the greatest value of each of some ranges of longs, ascending. */
+  private static long[] ends(List<RangeValue> ranges) {
+    var ends = new long[2 * ranges.size()];
+    int count = 0;
+    for (RangeValue each : ranges) {
+      long low = each.lower().value() instanceof Long value ? value : Long.MIN_VALUE;
+      long high = each.upper().value() instanceof Long value ? value : Long.MAX_VALUE;
+      int afterLow = each.lower().isInclusive() || each.lower().isInfinite() ? 0 : 1;
+      int beforeHigh = each.upper().isInclusive() || each.upper().isInfinite() ? 0 : 1;
+      // Two neighbours that are both left out have no value between them.
+      if (Long.compareUnsigned(high - low, afterLow + beforeHigh) >= 0) {
+        ends[count++] = low + afterLow;
+        ends[count++] = high - beforeHigh;
+      }
+    }
+    return Arrays.copyOf(ends, count);
+  }
+
+  private static boolean isWithin(long[] ends, long value) {
+    int place = Arrays.binarySearch(ends, value);
+    return place >= 0 || (-place - 1) % 2 == 1;
   }
 
   // ---- operations

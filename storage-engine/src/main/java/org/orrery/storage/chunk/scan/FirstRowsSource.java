@@ -151,7 +151,7 @@ final class FirstRowsSource extends BlockSource {
   private static long allowance(
       SegmentView segment, SealedRows.Reader reader, ScanRequest request) {
     long searched = new FirstRowsSearch(segment.rows(), reader, request).mixedBlockCount();
-    long turn = 1 + Math.floorMod(segment.file().crc(), SEARCH_TURNS);
+    int turn = 1 + Math.floorMod(segment.file().crc(), SEARCH_TURNS);
     return searched * turn / SEARCH_TURNS / SEARCH_COST_MIN;
   }
 
