@@ -79,6 +79,7 @@ class RandomFewRowsIT extends DrawnStatements {
         oneOf(
             "(VALUES ('v', v), ('w', w), (tag, NULL))",
             "(SELECT upper(k), x + w FROM (VALUES ('v', v), ('id', id)) s (k, x) WHERE x > 50)",
+            "(SELECT * FROM (VALUES ('v', 100 / v), ('w', w)) s WHERE v <> 0)",
             "(SELECT 'v', v UNION ALL SELECT tag, w)",
             "unnest(ARRAY['v', 'w'], ARRAY[v, w])",
             "unnest(ARRAY['v', 'w', 'none'], ARRAY[v, w])",

@@ -121,7 +121,10 @@ public final class RowsInTurn implements Operator {
     @Nullable Operator beside(PhysicalPlan right) {
       return switch (right) {
         case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) -> {
-          Operator rows = arePlain(List.of(condition)) ? beside(input) : null;
+          // A condition on the left row alone may guard the values.
+          boolean isGuard =
+              Each.any(Exprs.conjuncts(condition), each -> Exprs.inputs(each).isEmpty());
+          Operator rows = !isGuard && arePlain(List.of(condition)) ? beside(input) : null;
           yield rows == null
               ? null
               : new FilterOperator(rows, placed(condition), factory.expressions());
