@@ -216,8 +216,8 @@ public final class FirstOfKeys {
   }
 
   /**
-   * Whether an index may find the scan's rows. The first search for first rows reads whole
-   * segments, however few rows pass the conditions.
+   * Whether an index may find the scan's rows. A search for first rows reads a whole segment,
+   * however few rows pass the conditions.
    */
   private static boolean isLookup(TableScan scan, int time) {
     ScanIndexes.Asked asked = scan.indexes().asked();
