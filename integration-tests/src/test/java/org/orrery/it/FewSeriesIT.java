@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -12,8 +13,6 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** The first or last rows of a few series cost little, however many series and chunks there are. */
 class FewSeriesIT extends HypertableSession {
-
-  private static final int CHUNKS = 6;
 
   /** Over {@code %s}. Device 7 reports in the middle of the time only, and 999 never. */
   static final List<String> QUERIES =
@@ -70,10 +69,19 @@ class FewSeriesIT extends HypertableSession {
 
   @Test
   void olderChunksAreLeftOutOnceEachListedSeriesHasARow() throws SQLException {
-    String newest = "SELECT device, last(v, time) FROM readings WHERE device IN (8, %d) GROUP BY 1";
+    // Nobody keeps first rows of a transaction's own, so each chunk that is opened gives some.
+    execute(
+        "BEGIN",
+        "INSERT INTO readings SELECT t, d FROM generate_series(0, 599, 50) t,"
+            + " generate_series(501, 503) d WHERE d < 503 OR t < 300");
+    String newest = "SELECT device, max(time) FROM readings WHERE device IN (501, %d) GROUP BY 1";
+    List<Long> unread = new ArrayList<>();
+    for (int device : List.of(502, 503, 504)) {
+      unread.add(unreadChunks(newest.formatted(device)));
+    }
+    execute("ROLLBACK");
 
-    assertThat(unreadChunks(newest.formatted(9))).isEqualTo(CHUNKS - 1);
-    assertThat(unreadChunks(newest.formatted(7))).isEqualTo(2);
+    assertThat(unread).containsExactly(5L, 2L, 0L);
   }
 
   private long unreadChunks(String query) throws SQLException {
