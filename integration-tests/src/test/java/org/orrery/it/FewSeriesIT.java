@@ -74,10 +74,12 @@ class FewSeriesIT extends HypertableSession {
         "BEGIN",
         "INSERT INTO readings SELECT t, d FROM generate_series(0, 599, 50) t,"
             + " generate_series(501, 503) d WHERE d < 503 OR t < 300");
-    String newest = "SELECT device, max(time) FROM readings WHERE device IN (501, %d) GROUP BY 1";
     List<Long> unread = new ArrayList<>();
     for (int device : List.of(502, 503, 504)) {
-      unread.add(unreadChunks(newest.formatted(device)));
+      unread.add(
+          unreadChunks(
+              "SELECT device, max(time) FROM readings WHERE device IN (501, %d) GROUP BY 1"
+                  .formatted(device)));
     }
     execute("ROLLBACK");
 
