@@ -56,7 +56,7 @@ class RandomIndexedValuesIT extends DrawnStatements {
 
   private String condition(Indexed column) {
     int key = random.nextInt(KEYS);
-    String near = column.of(key + random.nextInt(1 << random.nextInt(8)));
+    String near = column.of(key + random.nextInt(1 << random.nextInt(9)));
     return oneOf(
             "%1$s = %2$s",
             "%1$s BETWEEN %2$s AND %3$s",

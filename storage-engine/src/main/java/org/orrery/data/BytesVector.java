@@ -407,6 +407,26 @@ public final class BytesVector extends Vector {
     codes = null;
   }
 
+  /** Whether the values have no dictionary, and none is packed. */
+  public boolean isPlain() {
+    return dictionary == null && !hasPacked();
+  }
+
+  /**
+   * Replaces the content with the first rows of a {@link #isPlain plain} vector, without a copy of
+   * their bytes. These must be shared already, or never change.
+   */
+  public void shareRows(BytesVector source, int rowCount) {
+    clear();
+    shareData(source.data);
+    System.arraycopy(source.offsets, 0, offsets, 0, rowCount);
+    System.arraycopy(source.lengths, 0, lengths, 0, rowCount);
+    long[] nulls = source.nulls();
+    if (nulls != null) {
+      addNulls(nulls, rowCount);
+    }
+  }
+
   /** Like {@link #shareData}, for bytes that nobody ever changes, such as a variable's value. */
   public void shareFixed(byte[] shared) {
     shareData(shared);

@@ -48,7 +48,8 @@ public record ScanRequest(
    * @param oneOf the row satisfies one of these; none when that is not known
    * @param rowIds the row has or had one of these ids, which ascend; null when it may have any
    * @param tids the row's {@link TableAccess#lastingIds lasting id} lies in this range
-   * @param areAllRead the reader is not likely to stop early, so a long search may pay
+   * @param firstRows after how few rows the reader may stop; a whole batch if it is not likely to
+   *     stop early
    */
   public record Lookups(
       List<TermCondition> terms,
@@ -56,9 +57,8 @@ public record ScanRequest(
       List<Branch> oneOf,
       @Nullable List<Object> rowIds,
       TupleIds.@Nullable Range tids,
-      boolean areAllRead) {
-    private static final Lookups NONE =
-        new Lookups(List.of(), List.of(), List.of(), null, null, false);
+      int firstRows) {
+    private static final Lookups NONE = new Lookups(List.of(), List.of(), List.of(), null, null, 0);
 
     public Lookups {
       terms = List.copyOf(terms);
@@ -132,7 +132,7 @@ public record ScanRequest(
     }
     boolean hasNone = terms.isEmpty() && nullColumns.isEmpty() && rowIds == null;
     Lookups lookups =
-        hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds, null, false);
+        hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds, null, 0);
     this(schema, columns, snapshot, ranges, chunkIds, lookups, null);
   }
 
@@ -145,7 +145,7 @@ public record ScanRequest(
             oneOf,
             lookups.rowIds,
             lookups.tids,
-            lookups.areAllRead);
+            lookups.firstRows);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 
@@ -158,15 +158,20 @@ public record ScanRequest(
             lookups.oneOf,
             lookups.rowIds,
             tids,
-            lookups.areAllRead);
+            lookups.firstRows);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 
-  /** This request of a reader that takes all rows. */
-  public ScanRequest readToEnd() {
+  /** This request of a reader that takes some rows at least; see {@link Lookups#firstRows}. */
+  public ScanRequest takingAtLeast(int firstRows) {
     var more =
         new Lookups(
-            lookups.terms, lookups.nullColumns, lookups.oneOf, lookups.rowIds, lookups.tids, true);
+            lookups.terms,
+            lookups.nullColumns,
+            lookups.oneOf,
+            lookups.rowIds,
+            lookups.tids,
+            firstRows);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 

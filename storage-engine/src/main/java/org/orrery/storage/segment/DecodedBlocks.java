@@ -1,10 +1,9 @@
 package org.orrery.storage.segment;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -18,8 +17,8 @@ import org.orrery.data.Vector;
 
 /**
  * Blocks in which single rows were looked up, kept decoded: otherwise each value costs a read of
- * its block and a checksum. Scans come here only for a few long strings of a block. The oldest
- * blocks go first. Any thread; finding a block takes no lock.
+ * its block and a checksum. Scans leave <em>spare</em> blocks of strings here. These go first, then
+ * the oldest. Any thread; finding a block takes no lock.
  *
  * <p>Of a block of long strings only the values that were looked up are kept, each by itself: one
  * of them costs as much to unpack as its whole frame.
@@ -51,10 +50,16 @@ public final class DecodedBlocks {
   private final ReentrantLock lock = new ReentrantLock();
 
   @GuardedBy("lock")
-  private final Set<Entry> byAge = new LinkedHashSet<>();
+  private final SequencedSet<Entry> byAge = new LinkedHashSet<>();
 
   @GuardedBy("lock")
-  private long bytes;
+  private final SequencedSet<Entry> spare = new LinkedHashSet<>();
+
+  /** Of all blocks. Changes under the lock. */
+  private volatile long bytes;
+
+  /** Changes under the lock. */
+  private volatile long spareBytes;
 
   /** Whether there may be no room for another block. */
   private volatile boolean isFull;
@@ -74,6 +79,19 @@ public final class DecodedBlocks {
   /** Whether so many blocks of numbers take at most half of the room. */
   public boolean hasRoomFor(long blockCount) {
     return blockCount * Batch.ROWS_MAX * Long.BYTES <= bytesMax / 2;
+  }
+
+  /** Whether so many further bytes push only spare blocks out. */
+  boolean hasRoomLeftFor(long more) {
+    return more <= bytesMax - (bytes - spareBytes);
+  }
+
+  /** Whether there is room for a spare block, and its column of such blocks is small. */
+  boolean hasSpareRoomFor(long blockBytes, int blockCount) {
+    return blockBytes <= BLOCK_BYTES_MAX
+        && blockBytes * blockCount <= bytesMax / 4
+        && spareBytes + blockBytes <= bytesMax / 2
+        && bytes + blockBytes <= bytesMax;
   }
 
   /** Whether the block that is decoded next should be offered. */
@@ -144,7 +162,18 @@ public final class DecodedBlocks {
     /** Keeps a block that nobody will change, if it is worth its room. */
     void offer(DecodedBlocks to, long number, Vector values) {
       all = to;
-      to.add(new Entry(this, number, values, values.retainedBytes()));
+      to.add(new Entry(this, number, values, values.retainedBytes()), /* isSpare= */ false);
+    }
+
+    /** Keeps such a block until look-ups need its room; false if it is too large for that. */
+    boolean offerSpare(DecodedBlocks to, long number, Vector values) {
+      all = to;
+      var entry = new Entry(this, number, values, values.retainedBytes());
+      boolean fits = to.hasSpareRoomFor(entry.bytes, 1);
+      if (fits) {
+        to.add(entry, /* isSpare= */ true);
+      }
+      return fits;
     }
 
     /** A vector whose only row is a row of a block; null when that is not kept by itself. */
@@ -162,8 +191,8 @@ public final class DecodedBlocks {
           var one = new BytesVector(1);
           one.copyFrom(values, row, 0);
           to.add(
-              new Entry(
-                  this, numberOf(number, row), one, STRING_ENTRY_BYTES + one.retainedBytes()));
+              new Entry(this, numberOf(number, row), one, STRING_ENTRY_BYTES + one.retainedBytes()),
+              /* isSpare= */ false);
         }
       }
     }
@@ -181,7 +210,7 @@ public final class DecodedBlocks {
     }
   }
 
-  private void add(Entry entry) {
+  private void add(Entry entry, boolean isSpare) {
     if (entry.bytes > Math.min(BLOCK_BYTES_MAX, bytesMax)) {
       return;
     }
@@ -191,17 +220,27 @@ public final class DecodedBlocks {
         return;
       }
       entry.file.mirror(entry.number, entry.values);
-      byAge.add(entry);
+      (isSpare ? spare : byAge).add(entry);
       bytes += entry.bytes;
-      isFull = bytes + entry.bytes > bytesMax;
-      for (Iterator<Entry> oldest = byAge.iterator(); bytes > bytesMax; oldest.remove()) {
-        Entry old = oldest.next();
+      spareBytes += isSpare ? entry.bytes : 0;
+      isFull = isSpare ? isFull : !hasRoomLeftFor(entry.bytes);
+      while (bytes > bytesMax) {
+        Entry old = (spare.isEmpty() ? byAge : spare).getFirst();
         old.file.entries.remove(old.number);
         old.file.mirror(old.number, null);
-        bytes -= old.bytes;
+        remove(old);
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  @GuardedBy("lock")
+  private void remove(Entry entry) {
+    bytes -= entry.bytes;
+    if (!byAge.remove(entry)) {
+      spare.remove(entry);
+      spareBytes -= entry.bytes;
     }
   }
 
@@ -209,8 +248,7 @@ public final class DecodedBlocks {
     lock.lock();
     try {
       for (Entry entry : file.entries.values()) {
-        byAge.remove(entry);
-        bytes -= entry.bytes;
+        remove(entry);
         isFull = false;
       }
       file.entries.clear();

@@ -17,7 +17,6 @@ import org.orrery.base.seam.AwayBytes;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.data.BytesVector;
-import org.orrery.data.DoubleVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
@@ -39,20 +38,14 @@ public final class SegmentReader implements AutoCloseable {
   /** {@link #verifyChecksums} reads so many bytes at a time. */
   private static final int VERIFIED_BYTES = 256 << 10;
 
-  /** A block of strings that takes more in the file is costly to unpack for a few of them. */
-  private static final int LONG_STRINGS_BYTES_MIN = 64 << 10;
-
   /** The strings of a longer block may well stay unread. */
   private static final int SHORT_STRINGS_BYTES_MAX = 1 << 20;
-
-  /** So many rows of such a block are few. */
-  private static final int FEW_STRINGS_MAX = 32;
 
   private final SegmentBytes source;
   private final SegmentContents contents;
   private final int[] columnIds;
   private final boolean[] isStringKey;
-  private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
+  private final KeptBlocks kept = new KeptBlocks(this);
 
   /** The long blocks that were found sound, by {@link #numberOf}. Their checksums stay true. */
   private final Map<Long, LongBlock> longBlocks = new ConcurrentHashMap<>();
@@ -337,142 +330,35 @@ public final class SegmentReader implements AutoCloseable {
   }
 
   /**
-   * A block that is searched. Others may get the same vector: it is not to be changed, nor to be
-   * handed to operators.
+   * Decodes few rows of a block, if it can without the others.
    *
-   * @throws OrreryException {@code XX001} when the block is damaged
+   * @return true if they are the first rows of {@code target}, false if they are at their places
    */
-  public Vector lookUp(int column, int block, DecoderPool decoders) {
-    Vector values = decoded.get(numberOf(column, block));
-    return values != null
-        ? values
-        : decodeAnew(column, block, null, null, decoders, decoders.decoded().takesNext());
-  }
-
-  /** Whether rows are few strings of a long block, which {@link #copy} may have at hand. */
-  public boolean areFewOfLong(int column, int block, RowSelection rows) {
-    return rows.count() <= Math.min(FEW_STRINGS_MAX, blockRows(block) / 2)
-        && columns().get(column).kind() == PhysicalKind.BYTES
-        && pageOf(column, block).length(entryOf(block)) > LONG_STRINGS_BYTES_MIN;
-  }
-
-  /**
-   * Copies few rows of a block to the rows {@code places[from]}, {@code places[from + 1]}, and so
-   * on of a vector.
-   *
-   * @param later null if no long string may stay unread
-   * @throws OrreryException {@code XX001} when the block is damaged
-   */
-  public void copy(
+  boolean pick(
       int column,
       int block,
       RowSelection rows,
       @Nullable LaterReads later,
       Vector target,
-      int[] places,
-      int from,
-      DecoderPool decoders) {
-    long number = numberOf(column, block);
-    Vector values = decoded.get(number);
-    if (values != null) {
-      copy(values, rows, target, places, from);
-      return;
-    }
-    if (!(target instanceof BytesVector)) {
-      copyAnew(column, block, rows, null, target, places, from, decoders);
-      return;
-    }
-    var missing = new int[rows.count()];
-    var missingPlaces = new int[rows.count()];
-    int count = 0;
-    for (int i = 0; i < rows.count(); i++) {
-      Vector one = decoded.get(number, rows.positions()[i]);
-      if (one != null) {
-        target.copyFrom(one, 0, places[from + i]);
-      } else {
-        missing[count] = rows.positions()[i];
-        missingPlaces[count++] = places[from + i];
-      }
-    }
-    if (count > 0) {
-      copyAnew(
-          column,
-          block,
-          new RowSelection(missing, count),
-          later,
-          target,
-          missingPlaces,
-          0,
-          decoders);
-    }
-  }
-
-  private void copyAnew(
-      int column,
-      int block,
-      RowSelection rows,
-      @Nullable LaterReads later,
-      Vector target,
-      int[] places,
-      int from,
-      DecoderPool decoders) {
-    if (decoders.decoded().takesNext()) {
-      Vector values = decodeAnew(column, block, rows, later, decoders, true);
-      long number = numberOf(column, block);
-      if (values instanceof BytesVector strings && decoded.get(number) == null) {
-        decoded.offer(decoders.decoded(), number, strings, rows);
-      }
-      copy(values, rows, target, places, from);
-      return;
-    }
-    BlockDecoder decoder = decoders.take();
-    Vector scratch = decoder.scratch(columns().get(column).kind());
+      BlockDecoder decoder) {
     boolean areFirst;
     try {
-      areFirst = open(column, block, rows, later, decoder).pick(rows, scratch);
+      areFirst = open(column, block, rows, later, decoder).pick(rows, target);
     } catch (OrreryException e) {
       throw named(e);
     }
     checkRows(block, decoder);
-    for (int i = 0; i < rows.count(); i++) {
-      target.copyFrom(scratch, areFirst ? i : rows.positions()[i], places[from + i]);
-    }
-    scratch.clear();
-    decoders.giveBack(decoder);
+    return areFirst;
   }
 
-  private static void copy(
-      Vector values, RowSelection rows, Vector target, int[] places, int from) {
-    for (int i = 0; i < rows.count(); i++) {
-      target.copyFrom(values, rows.positions()[i], places[from + i]);
-    }
+  /** The way to the blocks that stay decoded. */
+  public KeptBlocks kept() {
+    return kept;
   }
 
-  private Vector decodeAnew(
-      int column,
-      int block,
-      @Nullable RowSelection wanted,
-      @Nullable LaterReads later,
-      DecoderPool decoders,
-      boolean isKept) {
-    Vector values = Vector.allocate(columns().get(column).kind(), blockRows(block));
-    BlockDecoder decoder = decoders.take();
-    // Numbers are cheap enough to be decoded whole, which serves the next look-up too.
-    decode(column, block, values instanceof DoubleVector ? null : wanted, later, values, decoder);
-    long wholeBytes = decoder.columns().bytesOfPartial();
-    if (isKept && wholeBytes > 0 && decoders.decoded().takesWhole(wholeBytes)) {
-      decode(column, block, values, decoder);
-    }
-    boolean isWhole = decoder.columns().isWhole();
-    decoders.giveBack(decoder);
-    if (values instanceof DoubleVector doubles) {
-      // Decimals would become doubles under the hands of another thread.
-      var _ = doubles.values();
-    }
-    if (isWhole && isKept) {
-      decoded.offer(decoders.decoded(), numberOf(column, block), values);
-    }
-    return values;
+  /** What a block takes in the file. */
+  long storedBytes(int column, int block) {
+    return pageOf(column, block).length(entryOf(block));
   }
 
   /** The statistics in which a block is entry {@code block % 1024}. */
@@ -480,7 +366,7 @@ public final class SegmentReader implements AutoCloseable {
     return statistics(column, block / SegmentFormat.PAGE_BLOCKS_MAX);
   }
 
-  private long numberOf(int column, int block) {
+  long numberOf(int column, int block) {
     return (long) column * blockCount() + block;
   }
 
@@ -526,7 +412,7 @@ public final class SegmentReader implements AutoCloseable {
 
   /** Has every block read from the file and verified when it is next wanted. Any thread. */
   public void distrust() {
-    decoded.forget();
+    kept.forget();
     source.forgetPages();
     edition = new Object();
   }
@@ -606,7 +492,7 @@ public final class SegmentReader implements AutoCloseable {
   /** Closes the file; nobody may be reading. Idempotent. */
   @Override
   public void close() {
-    decoded.forget();
+    kept.forget();
     source.close();
   }
 }

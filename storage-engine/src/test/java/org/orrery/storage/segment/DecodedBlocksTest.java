@@ -32,6 +32,20 @@ class DecodedBlocksTest {
   }
 
   @Test
+  void spareBlocksTakeHalfOfTheRoomAndGiveWayFirst() {
+    offer(file, 0, 1);
+    LongStream.range(10, 20).forEach(number -> file.offerSpare(all, number, new LongVector(1024)));
+    assertThat(kept(file)).isEqualTo(3);
+    assertThat(all.hasRoomLeftFor(3 * BLOCK_BYTES)).isTrue();
+
+    offer(file, 1, 4);
+
+    assertThat(LongStream.range(0, 20).filter(number -> file.get(number) != null))
+        .containsExactly(0L, 1L, 2L, 3L);
+    assertThat(all.hasSpareRoomFor(BLOCK_BYTES, 1)).isFalse();
+  }
+
+  @Test
   void aBlockInDemandGetsInWhenThereIsNoRoom() {
     offer(file, 0, 4);
 

@@ -39,7 +39,19 @@ class LookedUpStringsTest {
       }
     }
     var key = List.of(new SortColumn(1, false, false));
-    var meta = new SegmentMeta(new UUID(7, 11), 16384, 3, 1, 0, 10, 20, 5, 5, key, 1);
+    var meta =
+        new SegmentMeta(
+            new UUID(7, 11),
+            16384,
+            3,
+            1,
+            0,
+            10,
+            20,
+            5,
+            5,
+            key,
+            isLookedUp ? SegmentMeta.NO_TIME_COLUMN : 1);
     var columns =
         List.of(new SegmentColumn(1, PhysicalKind.BYTES), new SegmentColumn(2, PhysicalKind.BYTES));
     try (var writer = new SegmentWriter(files, PATH, meta, columns, /* isDense= */ true)) {
@@ -86,15 +98,17 @@ class LookedUpStringsTest {
             random.ints(1 + random.nextInt(3), 0, BLOCK_ROWS).distinct().sorted().toArray();
         var found = new BytesVector(3);
 
-        reader.copy(
-            OTHER,
-            block,
-            new RowSelection(rows, rows.length),
-            null,
-            found,
-            new int[] {0, 1, 2},
-            0,
-            decoders);
+        reader
+            .kept()
+            .copy(
+                OTHER,
+                block,
+                new RowSelection(rows, rows.length),
+                null,
+                found,
+                new int[] {0, 1, 2},
+                0,
+                decoders);
 
         for (int i = 0; i < rows.length; i++) {
           int row = block * BLOCK_ROWS + rows[i];
@@ -107,16 +121,60 @@ class LookedUpStringsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_000_000, 64 << 20})
+  void scansGiveTheValuesWhateverIsKeptAndWhateverTheirReadersWrite(int roomBytes) {
+    var decoders = new DecoderPool(new DecodedBlocks(roomBytes));
+    var target = new BytesVector(BLOCK_ROWS);
+    try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
+      for (int round = 0; round < 300; round++) {
+        int block = random.nextInt(ROWS / BLOCK_ROWS);
+        int[] rows =
+            random.ints(1 << random.nextInt(12), 0, BLOCK_ROWS).distinct().sorted().toArray();
+        var wanted = new RowSelection(rows, rows.length);
+
+        reader.kept().read(OTHER, block, wanted, null, target, decoders.take(), decoders);
+
+        for (int row : rows) {
+          assertThat(target.get(row)).isEqualTo(values.get(block * BLOCK_ROWS + row));
+        }
+        target.setString(rows[0], "changed");
+        target.setNull(random.nextInt(BLOCK_ROWS));
+        target.moveDown(1, 0, 100);
+        if (random.nextInt(20) == 0) {
+          var _ = reader.kept().lookUp(OTHER, block, decoders);
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyAPlainTablesStringsStayUnpackedFromTheSecondScanOn(boolean isPlain) {
+    var decoders = new DecoderPool(new DecodedBlocks(64 << 20));
+    try (SegmentReader reader = segment(/* isLookedUp= */ isPlain)) {
+      var bytes = new byte[3][];
+      for (int scan = 0; scan < bytes.length; scan++) {
+        var target = new BytesVector(BLOCK_ROWS);
+        reader.kept().read(OTHER, 0, null, null, target, decoders.take(), decoders);
+        bytes[scan] = target.data();
+      }
+
+      assertThat(bytes[1]).isNotSameAs(bytes[0]);
+      assertThat(bytes[2] == bytes[1]).isEqualTo(isPlain);
+    }
+  }
+
   @Test
   void aBlockThatFitsIsKeptWholeWhileThereIsRoom() {
     var decoders = new DecoderPool(new DecodedBlocks(1 << 20));
     try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
       var wanted = new RowSelection(new int[] {500}, 1);
-      reader.copy(OTHER, 3, wanted, null, new BytesVector(1), new int[1], 0, decoders);
+      reader.kept().copy(OTHER, 3, wanted, null, new BytesVector(1), new int[1], 0, decoders);
       var withoutRoom = new DecoderPool(new DecodedBlocks(0));
 
-      assertThat(reader.lookUp(OTHER, 3, withoutRoom))
-          .isSameAs(reader.lookUp(OTHER, 3, withoutRoom));
+      assertThat(reader.kept().lookUp(OTHER, 3, withoutRoom))
+          .isSameAs(reader.kept().lookUp(OTHER, 3, withoutRoom));
     }
   }
 }

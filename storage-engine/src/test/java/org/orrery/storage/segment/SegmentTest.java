@@ -158,7 +158,7 @@ class SegmentTest {
         int column = random.nextInt(COLUMNS.size());
         Vector target = Vector.allocate(COLUMNS.get(column).kind(), 2);
         var wanted = new RowSelection(new int[] {row % 1024}, 1);
-        reader.copy(column, row / 1024, wanted, null, target, new int[] {0, 1}, 1, decoders);
+        reader.kept().copy(column, row / 1024, wanted, null, target, new int[] {0, 1}, 1, decoders);
         assertThat(target.get(1)).isEqualTo(vectors[column].get(row));
       }
     }
@@ -592,7 +592,7 @@ class SegmentTest {
           rows -> {
             var found = new BytesVector(4);
             var wanted = new RowSelection(rows, rows.length);
-            reader.copy(0, 0, wanted, null, found, new int[] {0, 1, 2, 3}, 1, decoders);
+            reader.kept().copy(0, 0, wanted, null, found, new int[] {0, 1, 2, 3}, 1, decoders);
             for (int i = 0; i < rows.length; i++) {
               assertThat(found.get(i + 1)).isEqualTo(texts.get(rows[i]));
             }

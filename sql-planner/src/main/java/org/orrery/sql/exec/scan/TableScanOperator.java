@@ -174,9 +174,7 @@ public final class TableScanOperator implements Operator {
     if (!oneOf.isEmpty()) {
       request = request.inOneOf(oneOf);
     }
-    if (factory.context().firstRows() == Batch.ROWS_MAX) {
-      request = request.readToEnd();
-    }
+    request = request.takingAtLeast(factory.context().firstRows());
     List<Split> splits = factory.context().access().splits(request);
     TupleIds.Range tids = ScanBounds.tids(scan.indexes().asked(), factory.expressions());
     if (tids != null) {

@@ -70,11 +70,12 @@ public interface SealedRows extends BlockPages {
   interface Reader extends AutoCloseable {
 
     /** Replaces the content of {@code target} with a block of a column the file has. */
-    default void read(int columnId, int block, Vector target) {
-      read(columnId, block, null, target);
-    }
+    void read(int columnId, int block, Vector target);
 
-    /** Reads a block, of which only the {@code wanted} rows must have values; null for all. */
+    /**
+     * Reads a block for a query, which may come again. Only the {@code wanted} rows must have
+     * values; null for all.
+     */
     void read(int columnId, int block, @Nullable RowSelection wanted, Vector target);
 
     /** Reads which rows of a block are NULL. The values of the others are unspecified. */
@@ -90,6 +91,12 @@ public interface SealedRows extends BlockPages {
      * Copies few rows of such a block to the rows of a vector that are listed from {@code from} on.
      */
     void copy(int columnId, int block, RowSelection rows, Vector target, int[] places, int from);
+
+    /**
+     * Up to how many rows of each block {@link #copy} gives sooner than some columns are read; 0 if
+     * their blocks would not stay decoded.
+     */
+    int copiedPerBlock(ColumnSchema[] columns);
 
     /** As {@link SealedRows#isAway}, and cheaper. */
     boolean isAway();

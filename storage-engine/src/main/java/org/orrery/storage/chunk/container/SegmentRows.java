@@ -283,13 +283,26 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     }
 
     @Override
+    public int copiedPerBlock(ColumnSchema[] columns) {
+      int[] indexes = indexesOf(List.of(columns));
+      try {
+        return isAway() ? 0 : segment.kept().copiedPerBlock(indexes, files.decoders());
+      } catch (OrreryException e) {
+        return afterRepair(e, () -> segment.kept().copiedPerBlock(indexes, files.decoders()));
+      }
+    }
+
+    private int[] indexesOf(List<ColumnSchema> columns) {
+      return columns.stream()
+          .mapToInt(column -> segment.columnIndex(column.columnId()))
+          .filter(index -> index >= 0)
+          .toArray();
+    }
+
+    @Override
     public void expect(
         List<ColumnSchema> columns, IntStream ascendingBlocks, Expectation expectation) {
-      int[] indexes =
-          columns.stream()
-              .mapToInt(column -> segment.columnIndex(column.columnId()))
-              .filter(index -> index >= 0)
-              .toArray();
+      int[] indexes = indexesOf(columns);
       int[] blocks = ascendingBlocks.limit(expectation.blocksMax()).toArray();
       try {
         segment.expect(indexes, blocks, expectation);
@@ -310,25 +323,37 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     }
 
     @Override
+    public void read(int columnId, int block, Vector target) {
+      decode(columnId, block, null, target, /* isScan= */ false);
+    }
+
+    @Override
     public void read(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
-      if (wanted != null && segment.areFewOfLong(segment.columnIndex(columnId), block, wanted)) {
+      if (wanted != null
+          && segment.kept().areFewOfLong(segment.columnIndex(columnId), block, wanted)) {
         target.clear();
         target.setAllNull(segment.blockRows(block));
         copy(columnId, block, wanted, target, wanted.positions(), 0);
       } else {
-        decode(columnId, block, wanted, target);
+        decode(columnId, block, wanted, target, /* isScan= */ true);
       }
     }
 
     @Override
     public void readNulls(int columnId, int block, Vector target) {
-      decode(columnId, block, RowSelection.NONE, target);
+      decode(columnId, block, RowSelection.NONE, target, /* isScan= */ false);
     }
 
-    private void decode(int columnId, int block, @Nullable RowSelection wanted, Vector target) {
+    private void decode(
+        int columnId, int block, @Nullable RowSelection wanted, Vector target, boolean isScan) {
       requireSound();
+      int column = segment.columnIndex(columnId);
       try {
-        segment.decode(segment.columnIndex(columnId), block, wanted, later, target, decoder());
+        if (isScan) {
+          segment.kept().read(column, block, wanted, later, target, decoder(), files.decoders());
+        } else {
+          segment.decode(column, block, wanted, later, target, decoder());
+        }
       } catch (OrreryException e) {
         decoder = null;
         decoder =
@@ -336,8 +361,7 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
                 e,
                 () -> {
                   BlockDecoder fresh = files.decoders().take();
-                  segment.decode(
-                      segment.columnIndex(columnId), block, wanted, later, target, fresh);
+                  segment.decode(column, block, wanted, later, target, fresh);
                   return fresh;
                 });
       }
@@ -347,10 +371,10 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     public Vector lookUp(int columnId, int block) {
       requireSound();
       try {
-        return segment.lookUp(segment.columnIndex(columnId), block, files.decoders());
+        return segment.kept().lookUp(segment.columnIndex(columnId), block, files.decoders());
       } catch (OrreryException e) {
         return afterRepair(
-            e, () -> segment.lookUp(segment.columnIndex(columnId), block, files.decoders()));
+            e, () -> segment.kept().lookUp(segment.columnIndex(columnId), block, files.decoders()));
       }
     }
 
@@ -360,13 +384,15 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
       requireSound();
       int column = segment.columnIndex(columnId);
       try {
-        segment.copy(column, block, rows, later, target, places, from, files.decoders());
+        segment.kept().copy(column, block, rows, later, target, places, from, files.decoders());
       } catch (OrreryException e) {
         boolean _ =
             afterRepair(
                 e,
                 () -> {
-                  segment.copy(column, block, rows, later, target, places, from, files.decoders());
+                  segment
+                      .kept()
+                      .copy(column, block, rows, later, target, places, from, files.decoders());
                   return true;
                 });
       }

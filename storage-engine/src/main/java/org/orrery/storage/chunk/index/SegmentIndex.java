@@ -185,10 +185,10 @@ public final class SegmentIndex {
     /** A block of a column; not to be changed. */
     public Vector block(int columnId, int block) {
       try {
-        return reader.lookUp(reader.columnIndex(columnId), block, decoders);
+        return reader.kept().lookUp(reader.columnIndex(columnId), block, decoders);
       } catch (OrreryException e) {
         requireRepaired(e);
-        return reader.lookUp(reader.columnIndex(columnId), block, decoders);
+        return reader.kept().lookUp(reader.columnIndex(columnId), block, decoders);
       }
     }
 
@@ -349,8 +349,10 @@ public final class SegmentIndex {
       for (long word : candidates) {
         left += Long.bitCount(word);
       }
-      // Each value of a list may be in two blocks. A range wants all its blocks whole, except two.
-      if (wanted.ranges().getLast().anyOf() == null && (long) (left - 2) * Batch.ROWS_MAX > limit) {
+      // A range, and each value of a list, wants its blocks whole, except two for each column.
+      List<Object> listed = wanted.ranges().getLast().anyOf();
+      long edges = 2L * keys.length * (listed == null ? 1 : listed.size());
+      if ((left - edges) * Batch.ROWS_MAX > limit - count) {
         return false;
       }
       for (int word = 0; word < candidates.length; word++) {
@@ -366,7 +368,7 @@ public final class SegmentIndex {
 
     private boolean inBlock(int block) {
       for (int i = 0; i < columns.length; i++) {
-        keys[i] = reader.lookUp(columns[i], block, decoders);
+        keys[i] = reader.kept().lookUp(columns[i], block, decoders);
       }
       LongVector ordinals = null;
       KeyRanges.Stretch stretch = wanted.search(keys, reader.blockRows(block), sortedCount);
@@ -417,7 +419,7 @@ public final class SegmentIndex {
         vectors[i] =
             place < keys.length
                 ? keys[place]
-                : reader.lookUp(reader.columnIndex(columnId), block, decoders);
+                : reader.kept().lookUp(reader.columnIndex(columnId), block, decoders);
       }
       return vectors;
     }
@@ -435,7 +437,7 @@ public final class SegmentIndex {
     }
 
     private LongVector ordinals(int block) {
-      return (LongVector) reader.lookUp(reader.columnIndex(ORDINAL), block, decoders);
+      return (LongVector) reader.kept().lookUp(reader.columnIndex(ORDINAL), block, decoders);
     }
 
     /** Adds the rows that are among {@code ordinals[first, end)}; both ascend. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
+import org.orrery.storage.segment.KeptBlocks;
 import org.roaringbitmap.PeekableIntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -15,9 +16,6 @@ public final class WantedRows {
 
   /** A search for more rows than these in each block costs as much as a scan. */
   public static final int SCATTERED_PER_BLOCK = 16;
-
-  /** With more rows in a block, decoding into a reused vector beats copying single values. */
-  private static final int COPIED_PER_BLOCK = 48;
 
   private final int[] rows;
   private int position;
@@ -89,7 +87,7 @@ public final class WantedRows {
     for (int i = 0; i < rows.length; i++) {
       blocks += i == 0 || rows[i] / Batch.ROWS_MAX != rows[i - 1] / Batch.ROWS_MAX ? 1 : 0;
     }
-    return rows.length <= COPIED_PER_BLOCK * blocks;
+    return rows.length <= KeptBlocks.COPIED_NUMBERS * blocks;
   }
 
   /** These rows without those that a test rejects, which is asked in ascending order. */

@@ -296,7 +296,12 @@ public final class ChunkScan {
         return gathered(segment, reader, request, ownDeletes, found, lookup.answered());
       }
       DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
-      return new SegmentSource(segment, reader, readTimestamp, request, hidden, found);
+      var source = new SegmentSource(segment, reader, readTimestamp, request, hidden, found);
+      WantedRows many =
+          lookup != null && found == null ? lookup.inDecoded(segment.rows(), source) : null;
+      return lookup != null && many != null
+          ? gathered(segment, reader, request, ownDeletes, many, lookup.answered())
+          : source;
     } catch (RuntimeException e) {
       reader.close();
       throw e;

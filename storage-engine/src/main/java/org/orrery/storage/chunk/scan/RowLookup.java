@@ -73,6 +73,9 @@ public final class RowLookup {
   /** The figure for a hot table, of which only the candidates are read. */
   private static final int PER_HOT_BLOCK = 128;
 
+  /** So many entries of an index are found in the time of copying one row. */
+  private static final int FINDINGS_A_COPY = 4;
+
   /** So many hot rows are tested in the time of searching for one value of a list. */
   private static final int HOT_ROWS_A_SEARCH = 32;
 
@@ -114,8 +117,8 @@ public final class RowLookup {
 
   private @Nullable Answer answered;
 
-  /** What the last search of an index's file has taken from its entries. */
-  private @Nullable EntryValues lastValues;
+  /** Whether an index of the last segment had too many rows. */
+  private boolean isCrowded;
 
   private boolean hasMissed;
   private boolean hasMissedKey;
@@ -214,6 +217,7 @@ public final class RowLookup {
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, long firstRowId) {
     answered = null;
+    isCrowded = false;
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
@@ -221,12 +225,12 @@ public final class RowLookup {
       return new WantedRows(new int[0], 0);
     }
     WantedRows points =
-        areBranchesPoints() ? inOneOf(oneOf, each -> in(rows, reader, each, true)) : null;
+        areBranchesPoints() ? inOneOf(oneOf, each -> in(rows, reader, each, true, null)) : null;
     if (points != null) {
       return points;
     }
     Function<KeyRanges, @Nullable WantedRows> ofValue =
-        each -> in(rows, reader, each, each.isOfValues());
+        each -> in(rows, reader, each, each.isOfValues(), null);
     // A series has many rows in a chunk, so a few series are looked up with their times at once.
     boolean areValuesFirst =
         !isPlain
@@ -239,13 +243,16 @@ public final class RowLookup {
       return found;
     }
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
-      lastValues = null;
-      WantedRows ofKey = in(rows, reader, keys.get(i), keys.get(i).isOfValues());
-      answered = answered == null && ofKey != null ? new Answer(keys.get(i), lastValues) : answered;
+      KeyRanges key = keys.get(i);
+      // Values serve only where one search finds all candidates.
+      EntryValues values =
+          answered == null && !isSorted(rows, key) ? EntryValues.of(request, key) : null;
+      WantedRows ofKey = in(rows, reader, key, key.isOfValues(), values);
+      answered = answered == null && ofKey != null ? new Answer(key, values) : answered;
       found = WantedRows.both(found, ofKey);
     }
     if (areBranchesWorth(found)) {
-      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true)));
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true, null)));
     }
     if (isPlain && (found == null || !found.areFew())) {
       found = byValues(found, rows.rowCount(), ofValue);
@@ -262,6 +269,52 @@ public final class RowLookup {
       found = WantedRows.both(found, index == null ? null : in(rows, index, each));
     }
     return found;
+  }
+
+  /**
+   * Candidates of a segment for which {@link #in} has found too many; null if a scan is still
+   * better. Copying some dozens of rows from each block pays as long as the blocks stay decoded.
+   */
+  @Nullable WantedRows inDecoded(SealedRows rows, SegmentSource whole) {
+    int perBlock = isCrowded ? whole.reader().copiedPerBlock(ChunkCursor.columnsOf(request)) : 0;
+    int blocks = perBlock == 0 ? 0 : whole.unprunedCount();
+    long most = (long) perBlock * blocks;
+    int firstRows = request.lookups().firstRows();
+    if (firstRows < Batch.ROWS_MAX) {
+      // The more rows there are, the fewer blocks a scan reads for the first ones.
+      most = Math.min(most, (long) Math.sqrt((double) most * firstRows * FINDINGS_A_COPY));
+    }
+    int limit = (int) most;
+    WantedRows found = null;
+    for (int i = 0; i < keys.size() && found == null; i++) {
+      KeyRanges key = keys.get(i);
+      if (!isSorted(rows, key) && limit > limit(rows, key, key.isOfValues())) {
+        EntryValues values = EntryValues.of(request, key);
+        found = inIndex(rows, key, limit, values);
+        answered = found == null ? null : new Answer(key, values);
+      }
+    }
+    if (found == null && !oneOf.isEmpty() && limit > PER_BLOCK_OF_VALUES * whole.blockCount()) {
+      found = inBranches(rows, limit);
+    }
+    return found == null || blocks == whole.blockCount()
+        ? found
+        : found.where(row -> whole.isUnpruned(row / Batch.ROWS_MAX));
+  }
+
+  /** The rows of all branches of an OR; null if they are more than a limit, or one has no file. */
+  private @Nullable WantedRows inBranches(SealedRows rows, int limit) {
+    var all = new ArrayList<WantedRows>(oneOf.size());
+    int left = limit;
+    for (KeyRanges each : oneOf) {
+      WantedRows found = isSorted(rows, each) ? null : inIndex(rows, each, left, null);
+      if (found == null) {
+        return null;
+      }
+      all.add(found);
+      left -= found.count();
+    }
+    return WantedRows.any(all);
   }
 
   /** About the candidates of the last segment; null when nothing is known. */
@@ -295,7 +348,7 @@ public final class RowLookup {
       return null;
     }
     if (rows.indexes().by(key.index()) != null) {
-      return in(rows, reader, key, true);
+      return in(rows, reader, key, true, null);
     }
     hasMissedKey |= blocks(rows.rowCount()) >= KEY_BLOCKS_MIN;
     return null;
@@ -334,9 +387,18 @@ public final class RowLookup {
     return WantedRows.any(all);
   }
 
-  /** Candidates; {@code areScattered} says that statistics of blocks will seldom find the rows. */
+  /**
+   * Candidates.
+   *
+   * @param areScattered statistics of blocks will seldom find the rows
+   * @param values takes the values of an index's entries; null if none are wanted
+   */
   private @Nullable WantedRows in(
-      SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, boolean areScattered) {
+      SealedRows rows,
+      SealedRows.Reader reader,
+      KeyRanges wanted,
+      boolean areScattered,
+      @Nullable EntryValues values) {
     ColumnSchema first = wanted.columns().getFirst();
     if (!rows.hasColumn(first.columnId())) {
       Vector missing = Vector.of(first.kind(), first.missingValue());
@@ -348,7 +410,7 @@ public final class RowLookup {
     WantedRows found =
         passing == null
             ? new WantedRows(new int[0], 0)
-            : search(rows, reader, passing, areScattered);
+            : search(rows, reader, passing, areScattered, values);
     if (sieve != null && bits == null && found != null) {
       sieve.missed(
           countWithinBounds(wanted, reader) - found.count(), isOfUniqueKey(wanted), reader);
@@ -434,7 +496,11 @@ public final class RowLookup {
   }
 
   private @Nullable WantedRows search(
-      SealedRows rows, SealedRows.Reader reader, KeyRanges wanted, boolean areScattered) {
+      SealedRows rows,
+      SealedRows.Reader reader,
+      KeyRanges wanted,
+      boolean areScattered,
+      @Nullable EntryValues values) {
     if (isSorted(rows, wanted)) {
       List<Object> listed = wanted.ranges().getLast().anyOf();
       boolean isWithinKey = wanted.columns().size() > 1;
@@ -449,20 +515,20 @@ public final class RowLookup {
         (isPlain && wanted.isOfValues())
             ? rowCount < PLAIN_ROWS_MIN
             : blocks(rowCount) < BLOCKS_MIN;
-    if (isSmall) {
-      return null;
-    }
+    return isSmall ? null : inIndex(rows, wanted, limit(rows, wanted, areScattered), values);
+  }
+
+  private @Nullable WantedRows inIndex(
+      SealedRows rows, KeyRanges wanted, int limit, @Nullable EntryValues values) {
     SegmentIndex index = rows.indexes().by(wanted.index());
     if (index == null) {
       hasMissed |= wanted.index().stream().allMatch(rows::hasColumn);
       return null;
     }
     try {
-      // Values serve only where one search finds all candidates.
-      boolean isAlone =
-          answered == null && Each.any(keys, key -> key.index().equals(wanted.index()));
-      lastValues = isAlone ? EntryValues.of(request, wanted) : null;
-      return index.find(wanted, perBlock(wanted, areScattered) * blocks(rowCount), lastValues);
+      WantedRows found = index.find(wanted, limit, values);
+      isCrowded |= found == null;
+      return found;
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
@@ -472,13 +538,17 @@ public final class RowLookup {
     }
   }
 
+  private int limit(SealedRows rows, KeyRanges wanted, boolean areScattered) {
+    return perBlock(wanted, areScattered) * blocks(rows.rowCount());
+  }
+
   private int perBlock(KeyRanges wanted, boolean areScattered) {
     if (isPlain
         && wanted.ranges().getLast().anyOf() != null
         && wanted.columns().getLast().kind() == PhysicalKind.BYTES) {
       return PER_BLOCK_OF_STRINGS;
     }
-    if (request.lookups().areAllRead() && EntryValues.areAll(request, wanted)) {
+    if (request.lookups().firstRows() == Batch.ROWS_MAX && EntryValues.areAll(request, wanted)) {
       return PER_BLOCK_OF_ENTRIES;
     }
     return areScattered ? PER_BLOCK_OF_VALUES : PER_BLOCK;

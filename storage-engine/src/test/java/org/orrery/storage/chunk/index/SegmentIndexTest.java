@@ -28,6 +28,7 @@ import org.orrery.base.actor.Crew;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;
 import org.orrery.base.seam.sim.SimFileStore;
+import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
@@ -119,8 +120,33 @@ class SegmentIndexTest {
         expected.put((long) row, value(row));
       }
     }
-    assertThat(valuesByTime(request.readToEnd())).isEqualTo(expected);
+    assertThat(valuesByTime(request.takingAtLeast(Batch.ROWS_MAX))).isEqualTo(expected);
     assertThat(valuesByTime(request)).hasSize(ROWS - 1);
+  }
+
+  @Test
+  void aWiderRangeIsLookedUpIfTheReaderTakesEnoughRows() {
+    fill();
+    shard.seal(10);
+    var range = new ColumnRange(2, 0.0, 199.0);
+    var request = new ScanRequest(Tables.CPU, new int[] {0, 2, 1}, NOW, List.of(range), null);
+
+    Map<Object, Object> found = valuesByTime(request.takingAtLeast(100));
+
+    assertThat(found).hasSize(200);
+    found.forEach((time, value) -> assertThat(value).isEqualTo(value(((Long) time).intValue())));
+    assertThat(valuesByTime(request.takingAtLeast(1))).hasSize(ROWS);
+  }
+
+  @Test
+  void aWiderRangeIsScannedWhereStatisticsLeaveFewBlocks() {
+    fill();
+    shard.seal(10);
+    var ranges = List.of(new ColumnRange(2, 0.0, 199.0), new ColumnRange(0, 0L, 900L));
+    var request = new ScanRequest(Tables.CPU, new int[] {0, 2, 1}, NOW, ranges, null);
+
+    assertThat(valuesByTime(request.takingAtLeast(Batch.ROWS_MAX)).size())
+        .isBetween(Batch.ROWS_MAX, 2 * Batch.ROWS_MAX);
   }
 
   private Map<Object, Object> valuesByTime(ScanRequest request) {
