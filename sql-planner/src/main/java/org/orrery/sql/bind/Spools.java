@@ -7,9 +7,10 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.SharedResult;
+import org.orrery.sql.algebra.SharedResult.Origin;
 import org.orrery.sql.bind.analysis.Analysis;
 import org.orrery.sql.bind.analysis.Volatility;
-import org.orrery.sql.plan.SharedResult;
 import org.orrery.sql.rule.OneRowJoins;
 
 /** Takes away shared results that only one place reads. */
@@ -56,7 +57,7 @@ final class Spools {
       boolean isFence =
           analysis.materialized.contains(shared.number()) || Volatility.isVolatile(definition);
       return isFence || (hasReaders && !OneRowJoins.isRowOfSettings(definition))
-          ? new SharedResult(definition, shared.number(), isFence)
+          ? new SharedResult(definition, shared.number(), isFence ? Origin.FENCE : Origin.WRITTEN)
           : definition;
     }
   }

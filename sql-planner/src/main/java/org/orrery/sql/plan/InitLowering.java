@@ -17,6 +17,7 @@ import org.orrery.sql.algebra.LockRowsRel;
 import org.orrery.sql.algebra.ModifyRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.SharedResult;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Expr.Subquery.Kind;
 import org.orrery.sql.exec.plan.Exprs;

@@ -46,6 +46,7 @@ import org.orrery.sql.algebra.RecursiveUnionRel;
 import org.orrery.sql.algebra.Rels;
 import org.orrery.sql.algebra.RulePlanner;
 import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.SharedResult;
 import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.algebra.WithRowsRel;

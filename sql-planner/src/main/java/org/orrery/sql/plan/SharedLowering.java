@@ -1,6 +1,7 @@
 package org.orrery.sql.plan;
 
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelOptUtil;
@@ -21,6 +22,8 @@ import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.Failures;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.SharedResult;
+import org.orrery.sql.algebra.SharedResult.Origin;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
@@ -31,8 +34,9 @@ import org.orrery.sql.rule.PlanContext;
 /**
  * Lowers the results that several nodes read, each once. What their readers need is known only
  * after the whole statement is lowered. If none needs some strings of a large result, the statement
- * is lowered again, with NULLs in their place. Computed columns stay, since they may fail. It is
- * also lowered again if {@link ReadersConditions} leave out rows of large tables.
+ * is lowered again, with NULLs in their place. Computed columns stay, since they may fail, unless a
+ * rewrite has made the result. It is also lowered again if {@link ReadersConditions} leave out rows
+ * of large tables.
  */
 final class SharedLowering {
 
@@ -49,8 +53,13 @@ final class SharedLowering {
 
   private final Map<Integer, ReadersConditions> conditions = new HashMap<>();
 
-  /** The stored strings that no reader has needed so far. */
+  /** The columns that may be left out, and that no reader has needed so far. */
   private final Map<Integer, ImmutableBitSet> unread = new HashMap<>();
+
+  /**
+   * By the bound queries themselves. Both lowerings share it, so that results keep their numbers.
+   */
+  private final IdentityHashMap<RelNode, RelNode> rewritten;
 
   /** What the statement's first lowering has found; null during it. */
   private final @Nullable SharedLowering first;
@@ -61,6 +70,7 @@ final class SharedLowering {
   SharedLowering(PlanContext context, @Nullable SharedLowering first) {
     this.context = context;
     this.first = first;
+    this.rewritten = first == null ? new IdentityHashMap<>(1) : first.rewritten;
   }
 
   /** Lowers a whole statement. */
@@ -101,7 +111,8 @@ final class SharedLowering {
     PhysicalPlan spool = spools.get(number);
     if (spool == null) {
       RelNode bound = wanted == null ? shared.definition() : wanted.narrowed(shared.definition());
-      RelNode query = LogicalOptimizer.optimized(bound, context);
+      RelNode query =
+          rewritten.computeIfAbsent(bound, _ -> LogicalOptimizer.optimized(bound, context));
       List<SqlType> types = PlanLowering.types(query.getRowType());
       ImmutableBitSet all = ImmutableBitSet.range(types.size());
       PhysicalPlan rows = plans.lower(query, all.except(absent)).completeWithNulls(types);
@@ -111,10 +122,12 @@ final class SharedLowering {
           all.asList().stream()
               .filter(i -> types.get(i).kind() == PhysicalKind.BYTES && isStored(query, i))
               .toList();
-      if (!strings.isEmpty() && context.estimates().rows(rows) >= ROWS_MIN) {
+      if (shared.origin() == Origin.REWRITE) {
+        unread.put(number, all);
+      } else if (!strings.isEmpty() && context.estimates().rows(rows) >= ROWS_MIN) {
         unread.put(number, ImmutableBitSet.of(strings));
       }
-      if (first == null && !shared.isFence() && isWorthNarrowing(rows)) {
+      if (first == null && shared.origin() == Origin.WRITTEN && isWorthNarrowing(rows)) {
         conditions.put(number, new ReadersConditions(bound));
       }
     }

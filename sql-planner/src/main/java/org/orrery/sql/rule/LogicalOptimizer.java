@@ -63,7 +63,7 @@ public final class LogicalOptimizer {
   /** A plan after the rewrites that move, add and remove joins. */
   private static RelNode rejoined(RelNode optimized, PlanContext context) {
     RelNode moved =
-        optimized
+        JoinedTotals.removed(optimized, context)
             .accept(new LinkedJoins(context))
             .accept(new EarlyLaterals())
             .accept(new LateOuterJoins());

@@ -3,6 +3,7 @@ package org.orrery.sql.rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -37,11 +38,22 @@ public final class OneRowJoins extends PlanShuttle {
   /** The plan without such joins; the same object when there are none. */
   static RelNode removed(RelNode plan) {
     RelNode removed = plan.accept(new OneRowJoins());
-    return removed.equals(plan) ? plan : removed.accept(new InConditions());
+    return removed.equals(plan) ? plan : inConditions(removed, Reevaluation::isPlainValue);
+  }
+
+  /** A plan whose conditions have some values in the place of the columns that hold them. */
+  static RelNode inConditions(RelNode plan, Predicate<RexNode> isSetting) {
+    return plan.accept(new InConditions(isSetting));
   }
 
   /** Writes the settings into conditions, where {@link GuardedValues} sees what guards them. */
   private static final class InConditions extends PlanShuttle {
+    private final Predicate<RexNode> isSetting;
+
+    InConditions(Predicate<RexNode> isSetting) {
+      this.isSetting = isSetting;
+    }
+
     @Override
     public RelNode visit(RelNode node) {
       RelNode visited = super.visit(node);
@@ -65,32 +77,32 @@ public final class OneRowJoins extends PlanShuttle {
             }
           });
     }
-  }
 
-  /** The value that all rows have in a column of a node's inputs, side by side; or null. */
-  private static @Nullable RexNode settingOfInputs(RelNode node, int column) {
-    int width = node.getInput(0).getRowType().getFieldCount();
-    return column < width
-        ? setting(node.getInput(0), column)
-        : setting(node.getInput(1), column - width);
-  }
+    /** The value that all rows have in a column of a node's inputs, side by side; or null. */
+    private @Nullable RexNode settingOfInputs(RelNode node, int column) {
+      int width = node.getInput(0).getRowType().getFieldCount();
+      return column < width
+          ? setting(node.getInput(0), column)
+          : setting(node.getInput(1), column - width);
+    }
 
-  private static @Nullable RexNode setting(RelNode rows, int column) {
-    return switch (rows) {
-      case LogicalProject project -> {
-        RexNode value = project.getProjects().get(column);
-        yield value instanceof RexInputRef below
-            ? setting(project.getInput(), below.getIndex())
-            : Reevaluation.isPlainValue(value) ? value : null;
-      }
-      case LogicalFilter _ -> settingOfInputs(rows, column);
-      case LogicalJoin join
-          when join.getJoinType() == JoinRelType.INNER
-              || (join.getJoinType() == JoinRelType.LEFT
-                  && column < join.getLeft().getRowType().getFieldCount()) ->
-          settingOfInputs(rows, column);
-      default -> null;
-    };
+    private @Nullable RexNode setting(RelNode rows, int column) {
+      return switch (rows) {
+        case LogicalProject project -> {
+          RexNode value = project.getProjects().get(column);
+          yield value instanceof RexInputRef below
+              ? setting(project.getInput(), below.getIndex())
+              : isSetting.test(value) ? value : null;
+        }
+        case LogicalFilter _ -> settingOfInputs(rows, column);
+        case LogicalJoin join
+            when join.getJoinType() == JoinRelType.INNER
+                || (join.getJoinType() == JoinRelType.LEFT
+                    && column < join.getLeft().getRowType().getFieldCount()) ->
+            settingOfInputs(rows, column);
+        default -> null;
+      };
+    }
   }
 
   @Override
@@ -104,19 +116,22 @@ public final class OneRowJoins extends PlanShuttle {
     for (int side = 1; side >= 0; side--) {
       List<RexNode> settings = settings(join.getInput(side));
       if (settings != null) {
-        RelNode rows = join.getInput(1 - side);
-        var columns =
-            new ArrayList<RexNode>(
-                join.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
-        columns.addAll(side == 0 ? 0 : columns.size(), settings);
-        RelNode joined =
-            LogicalProject.create(rows, List.of(), columns, join.getRowType(), Set.of());
-        return join.getCondition().isAlwaysTrue()
-            ? joined
-            : LogicalFilter.create(joined, join.getCondition());
+        return withValues(join, side, settings, join.getInput(1 - side));
       }
     }
     return join;
+  }
+
+  /** The rows of a join that has some values in the place of one side, and these of the other. */
+  static RelNode withValues(LogicalJoin join, int side, List<RexNode> values, RelNode rows) {
+    var columns =
+        new ArrayList<RexNode>(
+            join.getCluster().getRexBuilder().identityProjects(rows.getRowType()));
+    columns.addAll(side == 0 ? 0 : columns.size(), values);
+    RelNode joined = LogicalProject.create(rows, List.of(), columns, join.getRowType(), Set.of());
+    return join.getCondition().isAlwaysTrue()
+        ? joined
+        : LogicalFilter.create(joined, join.getCondition());
   }
 
   /**

@@ -104,25 +104,26 @@ final class SubqueryRewriter {
           case LimitRel limit ->
               !(limit.getInput() instanceof LockRowsRel)
                   && limit.offset() == null
-                  && isPositive(limit.fetch());
+                  && countOf(limit.fetch()) > 0;
           default -> false;
         };
     return isNeedless ? existing(rows.getInput(0)) : plan;
   }
 
-  /** Whether an expression is a positive constant, perhaps widened to bigint. */
-  private static boolean isPositive(@Nullable RexNode node) {
+  /** The value of a constant, perhaps widened to bigint; -1 for other expressions. */
+  static long countOf(@Nullable RexNode node) {
     if (!(node instanceof RexCall call)) {
-      return false;
+      return -1;
     }
     if (call.getOperator() instanceof PgOperator cast) {
-      return cast.function().name().equals("int8")
-          && !cast.function().runsStatements()
-          && isPositive(call.getOperands().getFirst());
+      return cast.function().name().equals("int8") && !cast.function().runsStatements()
+          ? countOf(call.getOperands().getFirst())
+          : -1;
     }
     return call.getOperator() instanceof PgForm form
-        && form.form() instanceof PgForm.Constant(Long count)
-        && count > 0;
+            && form.form() instanceof PgForm.Constant(Long count)
+        ? count
+        : -1;
   }
 
   private RexNode outer(int correlation, int index, RelDataType type) {

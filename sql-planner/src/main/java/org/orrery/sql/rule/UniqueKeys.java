@@ -68,8 +68,21 @@ public record UniqueKeys(Catalog catalog) {
   public boolean findOneRow(LogicalJoin join, int input, ImmutableBitSet given) {
     ImmutableBitSet own = columnsOf(join, input);
     ImmutableBitSet others = given.except(own);
+    return isKey(join.getInput(input), fixed(join.getCondition(), own, others));
+  }
+
+  /** Whether a filter gives each column of a key one value. */
+  boolean findsOneRow(LogicalFilter filter) {
+    var all = ImmutableBitSet.range(width(filter));
+    return RexUtil.isDeterministic(filter.getCondition())
+        && isKey(filter.getInput(), fixed(filter.getCondition(), all, ImmutableBitSet.of()));
+  }
+
+  /** The places among some columns of those that a condition equates with a value of others. */
+  private static Set<Integer> fixed(
+      RexNode condition, ImmutableBitSet own, ImmutableBitSet others) {
     var fixed = new HashSet<Integer>();
-    for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
+    for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
       if (conjunct instanceof RexCall call && call.getKind() == SqlKind.EQUALS) {
         for (List<RexNode> sides : List.of(call.getOperands(), call.getOperands().reversed())) {
           RexInputRef column = PgForm.column(sides.getFirst());
@@ -82,7 +95,7 @@ public record UniqueKeys(Catalog catalog) {
         }
       }
     }
-    return isKey(join.getInput(input), fixed);
+    return fixed;
   }
 
   private static boolean comparesAsKey(RexNode column, RexNode value) {

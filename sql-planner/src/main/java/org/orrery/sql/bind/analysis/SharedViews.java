@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.sql.algebra.SharedResult;
 import org.orrery.sql.catalog.ViewEntry;
-import org.orrery.sql.plan.SharedResult;
 
 /**
  * Bounds the cost of views that read each other. A view's query takes the view's place wherever the

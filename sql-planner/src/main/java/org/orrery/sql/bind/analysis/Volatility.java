@@ -13,8 +13,8 @@ import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.SharedResult;
 import org.orrery.sql.function.FunctionDef;
-import org.orrery.sql.plan.SharedResult;
 
 /** Looks for volatile functions. */
 public final class Volatility {

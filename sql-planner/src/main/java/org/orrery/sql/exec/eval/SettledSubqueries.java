@@ -24,13 +24,13 @@ public final class SettledSubqueries {
   public static boolean maySettle(Expr.Subquery subquery) {
     boolean hasForm =
         switch (subquery.kind()) {
-          case SCALAR, ARRAY -> true;
+          case SCALAR, ARRAY, EXISTS -> subquery.isOneValue();
           case ANY ->
               subquery.isByKey()
                   && subquery.operands().size() == 1
                   && areAlike(
                       subquery.operands().getFirst().type(), subquery.plan().types().getFirst());
-          case ALL, EXISTS -> false;
+          case ALL -> false;
         };
     return hasForm && subquery.correlation() < 0 && Plans.isClosed(subquery.plan());
   }

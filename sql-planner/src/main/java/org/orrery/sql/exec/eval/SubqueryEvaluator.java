@@ -137,9 +137,7 @@ final class SubqueryEvaluator implements Evaluator {
 
   @Override
   public boolean isUniform() {
-    boolean isValue =
-        subquery.kind() == Expr.Subquery.Kind.SCALAR || subquery.kind() == Expr.Subquery.Kind.ARRAY;
-    return isValue && subquery.correlation() < 0;
+    return subquery.isOneValue();
   }
 
   @Override
@@ -315,7 +313,7 @@ final class SubqueryEvaluator implements Evaluator {
   /** The value of a subquery that is the same for all rows. */
   private Evaluator value() {
     if (value == null) {
-      RowStore rows = run();
+      RowStore rows = subquery.kind() == Expr.Subquery.Kind.EXISTS ? foundOnce() : run();
       Vector one = Vector.allocate(subquery.type().kind(), 1);
       answers.answer(rows, new Vector[0], 0, one);
       remember(one.retainedBytes());
@@ -422,14 +420,19 @@ final class SubqueryEvaluator implements Evaluator {
         && findings().runs * ROWS_AN_EMPTY_RUN >= membership.rowsPassing();
   }
 
+  /** The rows of a subquery that reads nothing of its row. */
+  private RowStore foundOnce() {
+    SubqueryFindings found = findings();
+    if (found.rows == null) {
+      found.rows = run();
+      remember(found.rows.retainedBytes());
+    }
+    return found.rows;
+  }
+
   private RowStore rows(Batch captured, int row, @Nullable EarlyAnswer early) {
     if (subquery.correlation() < 0) {
-      SubqueryFindings found = findings();
-      if (found.rows == null) {
-        found.rows = run();
-        remember(found.rows.retainedBytes());
-      }
-      return found.rows;
+      return foundOnce();
     }
     if (!isRemembered()) {
       return runFor(captured, row, null);

@@ -18,6 +18,7 @@ import org.orrery.sql.exec.fragment.PortableReader;
 import org.orrery.sql.exec.fragment.PortableWriter;
 import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
@@ -144,7 +145,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
         && scan.indexes().firstOf() == null
         && scan.indexes().asked().terms().isEmpty()
         && context.snapshot().watch() == null
-        && !Plans.hasSubqueries(scan)
+        && (scan.filter() == null || Exprs.isRepeatableInRun(scan.filter()))
         && Plans.isPure(sort.input())
         && JoinedSizes.readsOnlyTables(sort);
   }

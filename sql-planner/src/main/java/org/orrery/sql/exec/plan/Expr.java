@@ -283,6 +283,11 @@ public sealed interface Expr {
       operators = List.copyOf(operators);
     }
 
+    /** Whether it gives all rows the same value. It may read rows further out. */
+    public boolean isOneValue() {
+      return correlation < 0 && operands.isEmpty() && membership == null;
+    }
+
     /** The same subquery for other values of its row. */
     public Subquery with(
         List<Expr> newCaptures, List<Expr> newOperands, @Nullable Membership newMembership) {

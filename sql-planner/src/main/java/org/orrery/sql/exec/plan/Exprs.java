@@ -407,6 +407,24 @@ public final class Exprs {
     return !isVolatile(expression) && !hasSubquery(expression);
   }
 
+  /** The same, but it may have subqueries that give all rows and all readers one value. */
+  public static boolean isRepeatableInRun(Expr expression) {
+    return !has(
+        expression,
+        node -> node instanceof Expr.Subquery subquery ? !isKept(subquery) : isVolatileCall(node));
+  }
+
+  private static boolean isKept(Expr.Subquery subquery) {
+    return subquery.isOneValue()
+        && (subquery.plan() instanceof PhysicalPlan.Spool
+            || (subquery.kind() == Expr.Subquery.Kind.EXISTS && Plans.isPure(subquery.plan())));
+  }
+
+  /** Whether a filter tests a conjunct once, before it reads its input. */
+  public static boolean isTestedFirst(Expr conjunct) {
+    return isSameForAllRows(conjunct) && isSteady(conjunct);
+  }
+
   /** Whether nobody can tell when an expression is computed, or how often. */
   public static boolean hasNoTrace(Expr expression) {
     return !has(expression, Exprs::mayLeaveTrace);

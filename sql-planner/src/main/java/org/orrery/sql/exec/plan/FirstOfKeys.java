@@ -442,7 +442,7 @@ public final class FirstOfKeys {
     List<Integer> tableKeys =
         Stream.concat(keys.stream(), tested.stream()).map(scan.columns()::get).toList();
     if (tableKeys.subList(0, keys.size()).contains(ordered)
-        || Exprs.any(alike, each -> Exprs.isVolatile(each) || !ScanValues.areAllSubqueries(each))) {
+        || !Each.all(alike, Exprs::isRepeatableInRun)) {
       return null;
     }
     List<Bound> bounds = new ArrayList<>(scan.bounds());
@@ -453,7 +453,7 @@ public final class FirstOfKeys {
 
   private @Nullable PhysicalPlan told(PhysicalPlan.Project project, Set<Integer> keys, int column) {
     if (!(project.expressions().get(column) instanceof Expr.Input(int below, var _))
-        || !Each.all(project.expressions(), Exprs::isRepeatable)) {
+        || !Each.all(project.expressions(), Exprs::isRepeatableInRun)) {
       return null;
     }
     var inputs = new TreeSet<Integer>();
@@ -484,7 +484,7 @@ public final class FirstOfKeys {
       own.addAll(isLeft ? compared.left() : compared.right());
     }
     if (join.residual() != null) {
-      if (!Exprs.isRepeatable(join.residual())) {
+      if (!Exprs.isRepeatableInRun(join.residual())) {
         return null;
       }
       for (int input : Exprs.inputs(join.residual())) {
@@ -525,6 +525,6 @@ public final class FirstOfKeys {
   /** Makes what an expression reads part of a key; false when it may differ for equal rows. */
   private static boolean addInputs(Expr expression, Set<Integer> keys) {
     keys.addAll(Exprs.inputs(expression));
-    return Exprs.isRepeatable(expression);
+    return Exprs.isRepeatableInRun(expression);
   }
 }

@@ -8,8 +8,8 @@ import org.orrery.base.error.SqlState;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.join.FewRows;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
@@ -55,7 +55,7 @@ final class FirstSeries {
         && scan.bounds().stream()
             .noneMatch(each -> each.column() == position && FewRows.isEquality(each))
         && scan.indexes().asked().terms().isEmpty()
-        && !Plans.hasSubqueries(scan);
+        && (scan.filter() == null || Exprs.isRepeatableInRun(scan.filter()));
   }
 
   /**

@@ -1,4 +1,4 @@
-package org.orrery.sql.plan;
+package org.orrery.sql.algebra;
 
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.rel.AbstractRelNode;
@@ -8,25 +8,35 @@ import org.apache.calcite.rel.RelWriter;
 /**
  * Reads a result that all nodes of the same number share. The query that gives the result is no
  * input of this node: a walk over a plan would otherwise go through it once for each reader, and
- * for readers of readers twice as often with each step. {@link SharedLowering} plans it once.
+ * for readers of readers twice as often with each step. It is planned once.
  */
 public final class SharedResult extends AbstractRelNode {
 
   private final RelNode definition;
   private final int number;
-  private final boolean isFence;
+  private final Origin origin;
+
+  /** Why a result is shared, which says what may be left out of it. */
+  public enum Origin {
+    /** Several places of the statement read it. */
+    WRITTEN,
+    /** The query says MATERIALIZED, or is volatile, so no condition may enter it. */
+    FENCE,
+    /** A rewrite has made it of a part of the plan, whose unread columns must not be computed. */
+    REWRITE
+  }
 
   /** A reader of the rows of {@code definition}, which reads no rows around it. */
   public SharedResult(RelNode definition, int number) {
-    this(definition, number, false);
+    this(definition, number, Origin.WRITTEN);
   }
 
-  /** Such a reader; see {@link #isFence}. */
-  public SharedResult(RelNode definition, int number, boolean isFence) {
+  /** Such a reader of a result of any origin. */
+  public SharedResult(RelNode definition, int number, Origin origin) {
     super(definition.getCluster(), definition.getCluster().traitSetOf(Convention.NONE));
     this.definition = definition;
     this.number = number;
-    this.isFence = isFence;
+    this.origin = origin;
     this.rowType = definition.getRowType();
   }
 
@@ -40,9 +50,8 @@ public final class SharedResult extends AbstractRelNode {
     return number;
   }
 
-  /** Whether the query says MATERIALIZED, or is volatile, so that no condition may enter it. */
-  boolean isFence() {
-    return isFence;
+  public Origin origin() {
+    return origin;
   }
 
   @Override
