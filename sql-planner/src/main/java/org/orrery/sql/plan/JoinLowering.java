@@ -534,13 +534,7 @@ final class JoinLowering {
         plans.correlated().lateral(correlate.getRight(), ofRight(needed, types.size()));
     PhysicalPlan right = lateral.plan();
     ImmutableBitSet.Builder read = needed.get(0, types.size()).rebuild();
-    Plans.visitExpressions(
-        right,
-        node -> {
-          if (node instanceof Expr.Outer outer && outer.correlation() == correlation) {
-            read.set(outer.index());
-          }
-        });
+    read.addAll(Plans.outerColumns(right, correlation));
     Lowered left = plans.lower(correlate.getLeft(), read.build());
     boolean hasFewRows =
         (right instanceof PhysicalPlan.Project project ? project.input() : right)

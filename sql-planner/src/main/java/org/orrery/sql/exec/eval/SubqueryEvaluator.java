@@ -15,13 +15,16 @@ import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.Reruns;
 import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.rows.KeyRuns;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
+import org.orrery.sql.exec.rows.VectorCopy;
 
 /**
  * A subquery in an expression: run once when it binds nothing of the input row, else for each row.
@@ -93,6 +96,7 @@ final class SubqueryEvaluator implements Evaluator {
   private long runCount;
   private final @Nullable SubqueryLists lists;
   private Subplans.@Nullable Firsts firsts;
+  private @Nullable KeyRuns runs;
 
   SubqueryEvaluator(
       ExecutionContext context,
@@ -145,8 +149,35 @@ final class SubqueryEvaluator implements Evaluator {
     if (isUniform() && count > 0) {
       return value().evaluate(input, selection, count);
     }
+    int extent = Selections.extent(selection, count);
+    KeyRuns equal = count < KeyRuns.COSTLY_RUN_ROWS ? null : longRuns(input, selection, count);
+    if (equal == null) {
+      return evaluate(input, selection, count, extent);
+    }
+    int[] firstRows = equal.firstRows(selection);
+    Vector result = evaluate(input, firstRows, equal.count(), extent);
+    VectorCopy.spread(result, firstRows, equal.count(), extent);
+    return result;
+  }
+
+  /** The runs of rows that get the same answer; null unless they are long. */
+  private @Nullable KeyRuns longRuns(Batch input, int @Nullable [] selection, int count) {
+    if (!subquery.operands().isEmpty() || context.measures() != null) {
+      return null;
+    }
+    isOutdated = context.beginRuns(subquery.plan());
+    if (!isRemembered() || Exprs.any(subquery.captures(), each -> !Exprs.hasNoTrace(each))) {
+      return null;
+    }
+    runs = runs == null ? new KeyRuns() : runs;
+    Vector[] captured = Evaluator.evaluateAll(captures, input, selection, count);
+    return runs.findVeryLong(captured, selection, count) ? runs : null;
+  }
+
+  /** The answers, in a vector with room for so many rows. */
+  private Vector evaluate(Batch input, int @Nullable [] selection, int count, int extent) {
     Vector[] compared = compared(input, selection, count);
-    Vector result = scratch.cleared(Selections.extent(selection, count));
+    Vector result = scratch.cleared(extent);
     if (subquery.isByKey() && subquery.correlation() < 0) {
       members(this::uncorrelated).test(compared, selection, count, result);
       return result;
@@ -178,7 +209,7 @@ final class SubqueryEvaluator implements Evaluator {
     }
     long scannedBefore = context.scannedRows();
     if (!oneByOne(compared, captured, selection, count, result)) {
-      return evaluate(input, selection, count);
+      return evaluate(input, selection, count, extent);
     }
     if (together != null) {
       // One row for each key is part of what a run was taken to cost.

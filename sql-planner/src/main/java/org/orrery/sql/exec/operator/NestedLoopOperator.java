@@ -2,6 +2,7 @@ package org.orrery.sql.exec.operator;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -27,6 +28,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
 import org.orrery.sql.exec.stream.RowsInTurn;
+import org.orrery.sql.exec.stream.RunsInTurn;
 
 /**
  * Joins each left row with all right rows. An independent right input is kept; a dependent one runs
@@ -113,6 +115,9 @@ final class NestedLoopOperator implements Operator {
   /** Gives all rows in the place of this loop, for a reader that needs no order. */
   private @Nullable Operator inTurn;
 
+  /** Stands between a LATERAL and such a reader otherwise. */
+  private @Nullable RunsInTurn byRuns;
+
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
     this(join, factory, left, null);
@@ -183,9 +188,27 @@ final class NestedLoopOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
-    if (needs == Needs.ROWS && leftBatch == null && inTurn == null) {
+    if (needs == Needs.ROWS && leftBatch == null && inTurn == null && byRuns == null) {
       inTurn = RowsInTurn.of(join, left, factory);
+      // EXPLAIN ANALYZE counts the runs of a LATERAL.
+      if (inTurn == null && isCorrelated() && factory.context().measures() == null) {
+        byRuns = new RunsInTurn(left, this::shape);
+        left.readLate(needs);
+      }
     }
+  }
+
+  private RunsInTurn.@Nullable Shape shape() {
+    Expr condition = join.condition();
+    if (!Plans.isPure(join.right())
+        || !factory.keepsScanValues(join.right())
+        || (condition != null && !Exprs.hasNoTrace(condition))) {
+      return null;
+    }
+    int width = join.left().types().size();
+    var read = new TreeSet<>(Plans.outerColumns(join.right(), join.correlation()));
+    read.addAll(condition == null ? List.of() : Exprs.inputs(condition));
+    return new RunsInTurn.Shape(List.copyOf(read.headSet(width)), width, join.types());
   }
 
   private boolean isCorrelated() {
@@ -194,7 +217,9 @@ final class NestedLoopOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    return inTurn == null ? nextPairs() : inTurn.next();
+    return inTurn != null
+        ? inTurn.next()
+        : byRuns == null ? nextPairs() : byRuns.next(this::nextPairs);
   }
 
   private @Nullable Batch nextPairs() {
@@ -204,7 +229,8 @@ final class NestedLoopOperator implements Operator {
         if (held != null) {
           throw held;
         }
-        leftBatch = tested == null ? left.next() : tested.next();
+        leftBatch =
+            tested != null ? tested.next() : byRuns == null ? left.next() : byRuns.nextInput();
         if (different != null) {
           completeLeft();
           leftBatch = different.of(leftBatch);
@@ -495,6 +521,7 @@ final class NestedLoopOperator implements Operator {
     runBatch = null;
     runIndex = 0;
     inTurn = null;
+    byRuns = null;
     if (!isRightKept || (candidates != null && !isIndexFixed)) {
       forgetRight();
     }

@@ -1,14 +1,12 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.SubqueryResults;
-import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.rows.QueryMemory;
@@ -50,15 +48,7 @@ final class RememberedRuns {
     if (Plans.inputs(right).isEmpty() || !Plans.isRepeatable(right) || Plans.hasEffects(right)) {
       return null;
     }
-    var read = new TreeSet<Integer>();
-    Plans.visitExpressions(
-        right,
-        node -> {
-          if (node instanceof Expr.Outer outer && outer.correlation() == join.correlation()) {
-            read.add(outer.index());
-          }
-        });
-    return new RememberedRuns(List.copyOf(read), right.types(), memory);
+    return new RememberedRuns(Plans.outerColumns(right, join.correlation()), right.types(), memory);
   }
 
   /** Whether left rows have repeated enough so far. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -463,6 +464,19 @@ public final class Plans {
   /** Whether a plan has a recursion. */
   public static boolean isRecursive(PhysicalPlan plan) {
     return has(plan, node -> node instanceof PhysicalPlan.RecursiveUnion);
+  }
+
+  /** The columns of an outer row that a plan reads, ascending. */
+  public static List<Integer> outerColumns(PhysicalPlan plan, int correlation) {
+    var read = new TreeSet<Integer>();
+    visitExpressions(
+        plan,
+        node -> {
+          if (node instanceof Expr.Outer outer && outer.correlation() == correlation) {
+            read.add(outer.index());
+          }
+        });
+    return List.copyOf(read);
   }
 
   /** Whether a plan itself binds all outer rows and rounds of recursions that it reads. */

@@ -21,6 +21,9 @@ import org.orrery.storage.kernel.RangeKernels;
  */
 public final class KeyRuns {
 
+  /** The runs that {@link #findVeryLong} finds have so many rows on average. */
+  public static final int COSTLY_RUN_ROWS = 128;
+
   /** When so many first rows have short runs only, the others are not compared. */
   private static final int SAMPLE_ROWS = 64;
 
@@ -102,6 +105,11 @@ public final class KeyRuns {
   /** Finds the runs if they are long; else returns false after a look at a few rows. */
   public boolean findLong(Vector[] key, int @Nullable [] selection, int rowCount) {
     return cutLongRuns(key, selection, rowCount, false);
+  }
+
+  /** The same for runs that are worth a subquery's run of their own. */
+  public boolean findVeryLong(Vector[] key, int @Nullable [] selection, int rowCount) {
+    return findLong(key, selection, rowCount) && count * COSTLY_RUN_ROWS <= rowCount;
   }
 
   /** Looks for the end of each run instead of at each row; false when runs prove short. */

@@ -2,9 +2,9 @@ package org.orrery.sql.exec.stream;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
@@ -46,8 +46,11 @@ public final class ProjectSetOperator implements Operator {
   private boolean isStarted;
   private long ordinality;
 
-  /** Makes what gives all rows in the place of the calls, for a reader that needs no order. */
-  private Supplier<@Nullable Operator> unordered = () -> null;
+  /** Gets ready for a reader that needs no order. */
+  private Runnable unordered = () -> {};
+
+  /** Stands between the calls and such a reader, unless another operator gives all rows. */
+  private @Nullable RunsInTurn byRuns;
 
   private @Nullable Operator inTurn;
 
@@ -57,7 +60,19 @@ public final class ProjectSetOperator implements Operator {
   /** The functions of a select list, each of which gives one column. */
   public ProjectSetOperator(PhysicalPlan.ProjectSet plan, Operators factory, Operator input) {
     this(plan.calls(), factory, input, plan.input().types().size());
-    this.unordered = () -> RowsInTurn.of(plan, input, factory);
+    this.unordered =
+        () -> {
+          inTurn = RowsInTurn.of(plan, input, factory);
+          byRuns = inTurn == null ? new RunsInTurn(input, () -> shape(plan)) : null;
+        };
+  }
+
+  private RunsInTurn.@Nullable Shape shape(PhysicalPlan.ProjectSet plan) {
+    List<Expr> all = List.copyOf(plan.calls());
+    return Each.all(all, each -> Exprs.isRepeatable(each) && !Exprs.hasEffects(each))
+        ? new RunsInTurn.Shape(
+            Exprs.inputSet(all).stream().boxed().toList(), inputWidth, plan.types())
+        : null;
   }
 
   /** The same behind the first {@code inputWidth} columns of an input. */
@@ -93,14 +108,16 @@ public final class ProjectSetOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
-    if (needs == Needs.ROWS && batch == null && inTurn == null) {
-      inTurn = unordered.get();
+    if (needs == Needs.ROWS && batch == null && inTurn == null && byRuns == null) {
+      unordered.run();
     }
   }
 
   @Override
   public @Nullable Batch next() {
-    return inTurn == null ? nextOfCalls() : inTurn.next();
+    return inTurn != null
+        ? inTurn.next()
+        : byRuns == null ? nextOfCalls() : byRuns.next(this::nextOfCalls);
   }
 
   private @Nullable Batch nextOfCalls() {
@@ -108,7 +125,8 @@ public final class ProjectSetOperator implements Operator {
       context.checkCancelled();
       int rowsMax = Batch.ROWS_MAX;
       if (batch == null || index == batch.size()) {
-        batch = different == null ? input.next() : different.of(input.next());
+        Batch next = byRuns == null ? input.next() : byRuns.nextInput();
+        batch = different == null ? next : different.of(next);
         index = 0;
         if (batch == null) {
           return null;
@@ -181,6 +199,7 @@ public final class ProjectSetOperator implements Operator {
     isStarted = false;
     failure = null;
     inTurn = null;
+    byRuns = null;
     return input.rewind();
   }
 
