@@ -141,6 +141,7 @@ class RandomHiddenSeriesIT extends DrawnStatements {
             .formatted(from, oneOf("", key + ", "), order, 3 * count, random.nextInt(3)),
         "SELECT (array_agg(v ORDER BY %1$s, id))[%2$s]::text %3$s GROUP BY %4$s ORDER BY %4$s"
             .formatted(order, oneOf("%d", "2:%d", ":%d").formatted(count), from, key),
+        "SELECT DISTINCT %1$s %2$s ORDER BY %1$s".formatted(key, from),
         "SELECT %1$s(t) %2$s GROUP BY %3$s ORDER BY %3$s"
             .formatted(oneOf("min", "max"), from, key));
   }
@@ -214,7 +215,21 @@ class RandomHiddenSeriesIT extends DrawnStatements {
         columns.formatted("2 * r.id + o.n", "r.device", "o.name", "o.n")
             + r
             + " JOIN owners o ON o.device = r.device"
-            + oneOf("", "", " AND t > since"),
+            + oneOf("", " AND t > since", " AND since >= t", " AND t > since AND t < 9 * since"),
+        columns.formatted("2 * r.id + coalesce(o.n, 0)", "r.device", "o.name", "o.n")
+            + r
+            + " LEFT JOIN owners o ON o.device = r.device AND t >= since",
+        columns.formatted(
+                "id", "device", "(SELECT name FROM devices d WHERE d.id = device)", "state")
+            + r
+            + " WHERE "
+            + oneOf(
+                "device NOT IN (SELECT id FROM devices WHERE site = 3)",
+                "(state = 0 OR device IN (SELECT id FROM devices WHERE site = 1))",
+                "t > (SELECT min(since) FROM owners o WHERE o.device = r.device)",
+                "t < (SELECT max(since) FROM owners o WHERE o.device = r.device)",
+                "EXISTS (SELECT FROM owners o WHERE o.device = r.device AND t >= since)",
+                "NOT EXISTS (SELECT FROM owners o WHERE o.device = r.device AND t >= since)"),
         columns.formatted("id", "device", "'d' || device", "device % 3")
             + r
             + oneOf(

@@ -67,6 +67,7 @@ final class FirstOfSeries {
   /** What lies between a reader and a scan, by how well it hides the scan. */
   private enum Passed {
     NOTHING,
+    /** Also a condition with a subquery, which a scan does not test itself. */
     UNION,
     JOIN,
     WINDOW
@@ -250,7 +251,12 @@ final class FirstOfSeries {
       case Window window -> past(window, series, way);
       default -> {
         SeriesColumns below = series.padsTime() && !way.mayPad ? null : series.below();
-        Way further = series.plan() instanceof PhysicalPlan.HashJoin ? way.past(Passed.JOIN) : way;
+        Way further =
+            switch (series.plan()) {
+              case PhysicalPlan.HashJoin _ -> way.past(Passed.JOIN);
+              case PhysicalPlan.Filter _ -> way.past(Passed.UNION);
+              default -> way;
+            };
         PhysicalPlan input = below == null ? null : narrowed(below, further);
         yield input == null ? null : series.over(input);
       }

@@ -195,10 +195,23 @@ public final class FirstOfKeys {
    */
   public static PhysicalPlan anyRow(PhysicalPlan plan, Collection<Integer> keys) {
     if (plan instanceof PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs)
-        && outputs.stream().allMatch(Exprs::isRepeatable)) {
+        && Each.all(outputs, Exprs::isSteady)) {
       var inputs = new TreeSet<Integer>();
       keys.forEach(key -> inputs.addAll(Exprs.inputs(outputs.get(key))));
       return new PhysicalPlan.Project(anyRow(input, inputs), outputs);
+    }
+    var read = new TreeSet<>(keys);
+    if (plan instanceof PhysicalPlan.Filter filter && Exprs.isSteady(filter.condition())) {
+      read.addAll(Exprs.inputs(filter.condition()));
+      return new PhysicalPlan.Filter(anyRow(filter.input(), read), filter.condition());
+    }
+    if (plan instanceof PhysicalPlan.HashJoin join
+        && !join.kind().givesPairs()
+        && join.kind().givesLeft()
+        && join.residual() == null) {
+      join.alternatives().forEach(each -> read.addAll(each.left()));
+      PhysicalPlan left = anyRow(join.left(), read);
+      return left.equals(join.left()) ? join : join.with(left, join.right());
     }
     if (!(plan instanceof TableScan scan) || keys.isEmpty()) {
       return plan;
@@ -362,8 +375,9 @@ public final class FirstOfKeys {
     return switch (plan) {
       case TableScan scan -> told(scan, keys, List.of(), column);
       case PhysicalPlan.Filter filter -> {
+        keys.addAll(deciding(filter.condition(), column));
         PhysicalPlan input =
-            addInputs(filter.condition(), keys) ? told(filter.input(), keys, column) : null;
+            Exprs.isSteady(filter.condition()) ? told(filter.input(), keys, column) : null;
         yield input == null ? null : new PhysicalPlan.Filter(input, filter.condition());
       }
       case PhysicalPlan.Project project -> told(project, keys, column);
@@ -441,8 +455,7 @@ public final class FirstOfKeys {
     tested.removeAll(keys);
     List<Integer> tableKeys =
         Stream.concat(keys.stream(), tested.stream()).map(scan.columns()::get).toList();
-    if (tableKeys.subList(0, keys.size()).contains(ordered)
-        || !Each.all(alike, Exprs::isRepeatableInRun)) {
+    if (tableKeys.subList(0, keys.size()).contains(ordered) || !Each.all(alike, Exprs::isSteady)) {
       return null;
     }
     List<Bound> bounds = new ArrayList<>(scan.bounds());
@@ -453,7 +466,7 @@ public final class FirstOfKeys {
 
   private @Nullable PhysicalPlan told(PhysicalPlan.Project project, Set<Integer> keys, int column) {
     if (!(project.expressions().get(column) instanceof Expr.Input(int below, var _))
-        || !Each.all(project.expressions(), Exprs::isRepeatableInRun)) {
+        || !Each.all(project.expressions(), Exprs::isSteady)) {
       return null;
     }
     var inputs = new TreeSet<Integer>();
@@ -484,10 +497,18 @@ public final class FirstOfKeys {
       own.addAll(isLeft ? compared.left() : compared.right());
     }
     if (join.residual() != null) {
-      if (!Exprs.isRepeatableInRun(join.residual())) {
+      if (!Exprs.isSteady(join.residual())) {
         return null;
       }
-      for (int input : Exprs.inputs(join.residual())) {
+      // An outer or anti join also gives the rows that fail.
+      boolean keepsPassing =
+          switch (join.kind()) {
+            case INNER, SEMI, RIGHT_SEMI -> true;
+            case LEFT, RIGHT, FULL, ANTI, RIGHT_ANTI -> false;
+          };
+      int ordered = isLeft ? column - first : column - first + width;
+      for (int input :
+          keepsPassing ? deciding(join.residual(), ordered) : Exprs.inputs(join.residual())) {
         if (input < width == isLeft) {
           own.add(isLeft ? input : input - width);
         }
@@ -497,6 +518,20 @@ public final class FirstOfKeys {
     return side == null
         ? null
         : isLeft ? join.with(side, join.right()) : join.with(join.left(), side);
+  }
+
+  /**
+   * The columns that a condition reads, without the ordered one where the first row passes if any
+   * does, as under {@code time >= installed_at} for the newest.
+   */
+  private Set<Integer> deciding(Expr condition, int ordered) {
+    var read = new TreeSet<Integer>();
+    for (Expr conjunct : Exprs.conjuncts(condition)) {
+      boolean isOpen =
+          end != End.BOTH && LongBounds.isOpenTowards(conjunct, ordered, end == End.GREATEST);
+      Exprs.inputs(conjunct).stream().filter(each -> !isOpen || each != ordered).forEach(read::add);
+    }
+    return read;
   }
 
   private static @Nullable Expr testedForNull(Expr node) {
@@ -520,11 +555,5 @@ public final class FirstOfKeys {
     } else {
       Exprs.children(node).forEach(each -> addInputs(each, operandOf, whole, inPart));
     }
-  }
-
-  /** Makes what an expression reads part of a key; false when it may differ for equal rows. */
-  private static boolean addInputs(Expr expression, Set<Integer> keys) {
-    keys.addAll(Exprs.inputs(expression));
-    return Exprs.isRepeatableInRun(expression);
   }
 }

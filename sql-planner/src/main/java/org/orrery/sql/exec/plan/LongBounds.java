@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Bound;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
@@ -30,6 +31,29 @@ public final class LongBounds {
     Expr right = call.arguments().get(1);
     Bound asWritten = bound(left, comparison, right, scan);
     return asWritten != null ? asWritten : bound(right, flipped(comparison), left, scan);
+  }
+
+  /**
+   * Whether a conjunct that holds for a value of a column holds for all greater ones too, or for
+   * all lesser ones, because it only compares the column with something else.
+   */
+  static boolean isOpenTowards(Expr conjunct, int column, boolean isGreater) {
+    if (!(conjunct instanceof Expr.Call call) || !Oids.isBuiltIn(call.function().oid())) {
+      return false;
+    }
+    Comparison comparison = OF_LONGS.get(call.function().name());
+    for (int side = 0; comparison != null && side < 2; side++) {
+      if (call.arguments().get(side) instanceof Expr.Input input
+          && input.index() == column
+          && !Exprs.inputs(call.arguments().get(1 - side)).contains(column)) {
+        return switch (side == 0 ? comparison : flipped(comparison)) {
+          case GREATER, GREATER_OR_EQUAL -> isGreater;
+          case LESS, LESS_OR_EQUAL -> !isGreater;
+          case EQUAL, ANY -> false;
+        };
+      }
+    }
+    return false;
   }
 
   private static @Nullable Bound bound(
