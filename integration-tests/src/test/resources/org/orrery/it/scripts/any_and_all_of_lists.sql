@@ -228,3 +228,29 @@ SELECT id, kind FROM items ORDER BY id;
 --> 1 | 100
 --> 2 | 100
 --> 3 | 3
+
+-- An array of a row's own columns is compared element by element.
+CREATE TABLE sides AS SELECT a, b, c, 'w' || a AS s, ('w' || b)::varchar AS t
+  FROM (VALUES (1), (2), (NULL)) x (a), (VALUES (1::bigint), (2), (NULL)) y (b), (VALUES (2), (NULL)) z (c);
+--> 18 rows
+SELECT a, b, c, a = ANY (ARRAY[b, c]), a <> ALL (ARRAY[b, c, 3]), a >= ALL (ARRAY[b, c]), 2 > ANY (ARRAY[a, b + c]),
+  'w2' = ANY (ARRAY[s, t]), s LIKE ANY (ARRAY[t, '%' || c]) FROM sides ORDER BY 1, 2, 3;
+--> (a int4, b int8, c int4, ?column? bool, ?column? bool, ?column? bool, ?column? bool, ?column? bool, ?column? bool)
+--> 1 | 1 | 2 | t | f | f | t | f | t
+--> 1 | 1 | NULL | t | f | NULL | t | f | t
+--> 1 | 2 | 2 | f | t | f | t | t | f
+--> 1 | 2 | NULL | NULL | NULL | f | t | t | NULL
+--> 1 | NULL | 2 | NULL | NULL | f | t | NULL | NULL
+--> 1 | NULL | NULL | NULL | NULL | NULL | t | NULL | NULL
+--> 2 | 1 | 2 | t | f | t | f | t | t
+--> 2 | 1 | NULL | NULL | NULL | NULL | NULL | t | NULL
+--> 2 | 2 | 2 | t | f | t | f | t | t
+--> 2 | 2 | NULL | t | f | NULL | NULL | t | t
+--> 2 | NULL | 2 | t | f | NULL | NULL | t | t
+--> 2 | NULL | NULL | NULL | NULL | NULL | NULL | t | NULL
+--> NULL | 1 | 2 | NULL | NULL | NULL | NULL | NULL | NULL
+--> NULL | 1 | NULL | NULL | NULL | NULL | NULL | NULL | NULL
+--> NULL | 2 | 2 | NULL | NULL | NULL | NULL | t | NULL
+--> NULL | 2 | NULL | NULL | NULL | NULL | NULL | t | NULL
+--> NULL | NULL | 2 | NULL | NULL | NULL | NULL | NULL | NULL
+--> NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL | NULL

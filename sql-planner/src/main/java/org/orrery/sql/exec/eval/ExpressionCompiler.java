@@ -236,6 +236,8 @@ public final class ExpressionCompiler {
       case Expr.Coalesce(var operands, SqlType type) ->
           once(expression, new CoalesceEvaluator(compileAll(operands), type));
       case Expr.In in -> new InEvaluator(compile(in.operand()), in);
+      case Expr.Quantified quantified when QuantifiedEvaluator.isOfColumns(quantified) ->
+          compile(QuantifiedEvaluator.oneByOne(quantified));
       case Expr.Quantified quantified ->
           new QuantifiedEvaluator(
               context,

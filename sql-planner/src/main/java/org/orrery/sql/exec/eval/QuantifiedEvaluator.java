@@ -1,8 +1,10 @@
 package org.orrery.sql.exec.eval;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
@@ -13,6 +15,7 @@ import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.ElementBytes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
@@ -32,6 +35,8 @@ final class QuantifiedEvaluator implements Evaluator {
 
   /** For fewer rows an array is not worth a hash table. */
   private static final int REPEATS_MIN = 32;
+
+  private static final int COLUMNS_MAX = 32;
 
   private final EvaluationContext context;
   private final Evaluator operand;
@@ -77,6 +82,28 @@ final class QuantifiedEvaluator implements Evaluator {
     this.isHashed = quantified.isMembership();
     this.sought =
         isHashed && ElementBytes.tellEquality(operandType, elementType) ? new ByteSink(16) : null;
+  }
+
+  /** Whether it compares with {@code ARRAY[a, b]} of a few columns, which need not be made. */
+  static boolean isOfColumns(Expr.Quantified quantified) {
+    return quantified.array() instanceof Expr.ArrayOf array
+        && !array.isNested()
+        && array.elements().size() > 1
+        && array.elements().size() <= COLUMNS_MAX
+        && !Exprs.isSameForAllRows(array)
+        && Exprs.children(quantified.operand()).isEmpty()
+        && Exprs.hasNoTrace(quantified);
+  }
+
+  /** Such a comparison as AND or OR. */
+  static Expr oneByOne(Expr.Quantified quantified) {
+    List<Expr> comparisons =
+        Each.mapped(
+            Exprs.children(quantified.array()),
+            each ->
+                new Expr.Call(
+                    quantified.operator(), List.of(quantified.operand(), each), quantified.type()));
+    return quantified.isAll() ? new Expr.And(comparisons) : new Expr.Or(comparisons);
   }
 
   @Override
