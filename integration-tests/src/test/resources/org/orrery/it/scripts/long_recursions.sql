@@ -161,3 +161,13 @@ WITH RECURSIVE t AS (SELECT 1 AS id UNION ALL SELECT s.next FROM t JOIN steps s 
 RESET ROLE;
 DROP TABLE steps;
 DROP ROLE long_recursions_reader;
+
+-- The input is kept once the rounds have cost as much as the rows that its own condition leaves.
+CREATE TABLE levels AS SELECT g / 3000 AS gauge, g % 3000 AS t, g % 17 AS v FROM generate_series(0, 119999) g;
+--> 120000 rows
+CREATE INDEX ON levels (gauge, t);
+WITH RECURSIVE mean AS (SELECT t, v * 100 AS e FROM levels WHERE gauge = 3 AND t = 0
+  UNION ALL SELECT l.t, (e * 9 + l.v * 100) / 10 FROM mean JOIN levels l ON l.gauge = 3 AND l.t = mean.t + 1)
+SELECT count(*), sum(e) FROM mean;
+--> (count int8, sum int8)
+--> 3000 | 2383359

@@ -46,6 +46,8 @@ final class KeptBuilds {
   /** Storage counts so many rows in about the time of a run. */
   private static final int FEW_ROWS = 1_024;
 
+  private static final int COUNT_GROWTH = 8;
+
   private static final double NEVER = Double.POSITIVE_INFINITY;
 
   private final OperatorFactory factory;
@@ -65,6 +67,9 @@ final class KeptBuilds {
     int madeCount;
     long runCount;
     long scannedAtFirstRun;
+
+    /** After so many runs the steady rows are counted again, as far as these runs have cost. */
+    long runsAtCount = 4 * COUNT_GROWTH;
 
     /** The runs that ended at their first rows, and that are not among the others. */
     long shortRunCount;
@@ -133,6 +138,10 @@ final class KeptBuilds {
       known.scannedAtFirstRun = context.scannedRows();
     } else if (known.runCount == 2) {
       weigh(join, known);
+    } else if (known.runCount == known.runsAtCount && known.steady != null && known.cost < NEVER) {
+      // The input's own conditions may leave far fewer rows than its table has.
+      known.runsAtCount *= COUNT_GROWTH;
+      known.cost = cost(known.steady.right(), true, (long) (known.runCount * ROWS_A_RUN));
     }
     double scanned = (double) (context.scannedRows() - known.scannedAtFirstRun);
     if (known.runCount * ROWS_A_RUN + scanned / SCANNED_A_HASHED_ROW < known.cost) {
@@ -160,7 +169,7 @@ final class KeptBuilds {
             && join.kind().givesPairs()
             && Plans.has(join.right(), PhysicalPlan.WorkTable.class::isInstance);
     known.steady = steady;
-    known.cost = cost(steady.right(), wasReadThrough);
+    known.cost = cost(steady.right(), wasReadThrough, FEW_ROWS);
   }
 
   /**
@@ -168,15 +177,16 @@ final class KeptBuilds {
    *
    * @param wasReadThrough whether a round has read the plan to its end. Else rows that come from no
    *     table may have no end
+   * @param counted up to how many rows storage is asked to count
    */
-  private double cost(PhysicalPlan plan, boolean wasReadThrough) {
+  private double cost(PhysicalPlan plan, boolean wasReadThrough, long counted) {
     double ofOtherRows = wasReadThrough ? 0 : NEVER;
     if (plan instanceof PhysicalPlan.Spool spool) {
       return context.stored(spool.number()) == null ? ofOtherRows : 0;
     }
     double rows =
         switch (plan) {
-          case PhysicalPlan.TableScan scan -> rowsRead(scan);
+          case PhysicalPlan.TableScan scan -> rowsRead(scan, counted);
           case PhysicalPlan.SystemScan _ -> SYSTEM_ROWS;
           case PhysicalPlan.FunctionScan scan -> giveParts(scan.calls()) ? 0 : ofOtherRows;
           case PhysicalPlan.ProjectSet sets -> giveParts(sets.calls()) ? 0 : ofOtherRows;
@@ -184,7 +194,7 @@ final class KeptBuilds {
           default -> 0;
         };
     for (PhysicalPlan input : Plans.inputs(plan)) {
-      rows += cost(input, wasReadThrough);
+      rows += cost(input, wasReadThrough, counted);
     }
     double factor = plan instanceof PhysicalPlan.NestedLoop ? LOOP_COST : 1;
     for (Expr each : Plans.expressions(plan)) {
@@ -202,14 +212,14 @@ final class KeptBuilds {
   }
 
   /** A table's rows, unless storage finds only a few for the scan's own bounds. */
-  private double rowsRead(PhysicalPlan.TableScan scan) {
+  private double rowsRead(PhysicalPlan.TableScan scan, long counted) {
     double rows = context.access().rowsEstimate(scan.table().storageId());
     // Below a loop of the plan, bounds may read a left row, and there is none yet.
-    if (rows <= FEW_ROWS || Plans.readsAround(scan) || Plans.hasSubqueries(scan)) {
+    if (rows <= counted || Plans.readsAround(scan) || Plans.hasSubqueries(scan)) {
       return rows;
     }
     try {
-      return factory.findsAtMost(scan, FEW_ROWS) ? FEW_ROWS : rows;
+      return factory.findsAtMost(scan, counted) ? (double) counted : rows;
     } catch (OrreryException e) {
       // A bound fails, which counts only for a run that reads the scan.
       if (ValueErrors.mayWaitForRow(e)) {
