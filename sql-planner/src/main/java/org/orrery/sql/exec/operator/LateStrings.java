@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
@@ -27,7 +28,8 @@ import org.orrery.sql.exec.spool.StoredRowsOperator;
 /**
  * The first rows of a sort over windows, groups or subqueries, which {@link WideRows} cannot run
  * again for the winners alone. The plan runs once without a table's long strings, and the winners
- * fetch theirs by the table's key.
+ * fetch theirs by the table's key. Short strings are left out too where they are keys of groups, as
+ * a customer's name is among the best customers.
  *
  * <p>That is valid where each row has one row of the table, its unique key passes up with the
  * strings, and nothing reads them on the way ({@link PassedColumns}). An old snapshot may have rows
@@ -37,6 +39,12 @@ final class LateStrings {
 
   /** The table must have so many rows for each winner. */
   private static final int ROWS_A_WINNER_MIN = 4;
+
+  /** The names of fewer rows become a dictionary, whose codes are grouped as fast. */
+  private static final int GROUPED_ROWS_MIN = 4_096;
+
+  /** A scan, and how many times its cost leaving strings out must save. */
+  private record Wide(TableScan scan, double gainMin) {}
 
   private final TableScan scan;
   private final int key;
@@ -68,11 +76,12 @@ final class LateStrings {
         || rows > KeyFilter.LISTED_MAX) {
       return null;
     }
-    List<TableScan> scans = wideScans(input, context, new ArrayList<>(0));
+    List<Wide> scans = wideScans(input, false, context, new ArrayList<>(0));
     if (scans.isEmpty() || NarrowPlan.maySuit(input, context) || !Plans.isPure(input)) {
       return null;
     }
-    for (TableScan scan : scans) {
+    for (Wide wide : scans) {
+      TableScan scan = wide.scan;
       int key = keyOf(scan);
       PassedColumns passed = key < 0 ? null : PassedColumns.of(input, scan, key);
       if (passed == null) {
@@ -80,7 +89,7 @@ final class LateStrings {
       }
       passed.read().set(key);
       sort.keys().forEach(each -> passed.note(each.column()));
-      NarrowPlan narrow = NarrowPlan.of(scan, passed.read(), context);
+      NarrowPlan narrow = NarrowPlan.of(scan, passed.read(), wide.gainMin, context);
       long rowsMin = (long) ROWS_A_WINNER_MIN * rows;
       if (narrow != null && narrow.wideRows() >= rowsMin && !factory.findsAtMost(scan, rowsMin)) {
         var narrowed = new PhysicalPlan.Sort(passed.over().apply(narrow.plan()), sort.keys());
@@ -91,19 +100,29 @@ final class LateStrings {
     return null;
   }
 
-  private static List<TableScan> wideScans(
-      PhysicalPlan plan, ExecutionContext context, List<TableScan> found) {
-    if (plan instanceof TableScan scan
-        && !scan.withRowIds()
-        && scan.indexes().firstOf() == null
-        && RowWidths.of(scan, context) >= NarrowPlan.GAIN_MIN
-        && !Plans.hasSubqueries(scan)) {
-      found.add(scan);
+  private static List<Wide> wideScans(
+      PhysicalPlan plan, boolean isGrouped, ExecutionContext context, List<Wide> found) {
+    if (plan instanceof TableScan scan && !scan.withRowIds() && scan.indexes().firstOf() == null) {
+      boolean areKeys =
+          isGrouped && context.access().rowsEstimate(scan.table().storageId()) >= GROUPED_ROWS_MIN;
+      if ((areKeys || RowWidths.of(scan, context) >= NarrowPlan.GAIN_MIN)
+          && !Plans.hasSubqueries(scan)) {
+        found.add(new Wide(scan, areKeys ? 0 : NarrowPlan.GAIN_MIN));
+      }
     }
+    boolean groups = isGrouped || groupsByStrings(plan);
     if (!(plan instanceof PhysicalPlan.Spool)) {
-      Plans.inputs(plan).forEach(input -> wideScans(input, context, found));
+      Plans.inputs(plan).forEach(input -> wideScans(input, groups, context, found));
     }
     return found;
+  }
+
+  private static boolean groupsByStrings(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.HashAggregate groups
+        && groups.keys().size() > 1
+        && Each.any(
+            groups.types().subList(0, groups.keys().size()),
+            type -> type.kind() == PhysicalKind.BYTES);
   }
 
   /** A column of a scan by which an index finds each row; -1 for none. */
@@ -163,8 +182,8 @@ final class LateStrings {
       Vector[] columns = batch.columns().clone();
       for (int i = 0; i < columns.length; i++) {
         int source = passed.sources()[i];
-        if (source >= 0 && !passed.read().get(source) && columns[i].kind() == PhysicalKind.BYTES) {
-          columns[i] = Vector.allocate(PhysicalKind.BYTES, size);
+        if (source >= 0 && !passed.read().get(source)) {
+          columns[i] = Vector.allocate(columns[i].kind(), size);
           wide.gather(source, numbers, 0, size, columns[i]);
         }
       }

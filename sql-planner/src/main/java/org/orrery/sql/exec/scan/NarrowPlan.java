@@ -75,9 +75,15 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
   /** The narrow form of a plan that {@link #maySuit}; null when it would save little. */
   public static @Nullable NarrowPlan of(
       PhysicalPlan plan, BitSet needed, ExecutionContext context) {
-    var narrowing = new Narrowing(context);
+    return of(plan, needed, GAIN_MIN, context);
+  }
+
+  /** The same, if it saves more than so many times its cost. */
+  public static @Nullable NarrowPlan of(
+      PhysicalPlan plan, BitSet needed, double gainMin, ExecutionContext context) {
+    var narrowing = new Narrowing(context, Math.min(1, gainMin));
     PhysicalPlan narrow = narrowing.of(plan, needed);
-    return narrowing.saved > GAIN_MIN * narrowing.cost
+    return narrowing.saved > gainMin * narrowing.cost
         ? new NarrowPlan(narrow, narrowing.wideRows)
         : null;
   }
@@ -85,11 +91,14 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
   /** Rewrites one plan. Costs are in narrow rows. */
   private static final class Narrowing {
     private final ExecutionContext context;
+    private final double rowGainMin;
     private double cost;
     private double saved;
     private double wideRows;
 
-    Narrowing(ExecutionContext context) {
+    /** A table counts as wide if each of its rows saves more than {@code rowGainMin}. */
+    Narrowing(ExecutionContext context, double rowGainMin) {
+      this.rowGainMin = rowGainMin;
       this.context = context;
     }
 
@@ -147,7 +156,7 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
       double gain = RowWidths.of(scan, context) - width;
       cost += rows * (1 + width);
       saved += rows * gain;
-      wideRows += gain > 1 ? rows : 0;
+      wideRows += gain > rowGainMin ? rows : 0;
       return columns.equals(scan.columns()) ? scan : new PhysicalPlan.Project(narrow, outputs);
     }
 

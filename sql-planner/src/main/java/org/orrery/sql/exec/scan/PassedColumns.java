@@ -1,10 +1,14 @@
 package org.orrery.sql.exec.scan;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.AggregateCall;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
@@ -24,7 +28,7 @@ import org.orrery.sql.exec.plan.WindowCall;
  *
  * @param sources for each column of the plan the scan's column that it is, or -1
  * @param read the scan's columns that something on the way reads
- * @param over makes the plan with another in the scan's place
+ * @param over makes the plan with another in the scan's place, once {@code read} is complete
  */
 public record PassedColumns(int[] sources, BitSet read, UnaryOperator<PhysicalPlan> over) {
 
@@ -146,8 +150,23 @@ public record PassedColumns(int[] sources, BitSet read, UnaryOperator<PhysicalPl
     List<Integer> keys = groups.keys();
     var places = new int[groups.types().size()];
     Arrays.setAll(places, i -> i < keys.size() ? sources[keys.get(i)] : -1);
-    return with(
-        places, rows -> new HashAggregate(rows, keys, groups.groupingSets(), groups.calls()));
+    return with(places, rows -> byReadKeys(groups, rows));
+  }
+
+  /** Groups of other rows, with NULL in the keys that are unread columns of the scan. */
+  private PhysicalPlan byReadKeys(HashAggregate groups, PhysicalPlan rows) {
+    List<Integer> keys =
+        Each.kept(groups.keys(), key -> sources[key] < 0 || read.get(sources[key]));
+    var outputs = new ArrayList<Expr>();
+    for (SqlType type : groups.types()) {
+      int i = outputs.size();
+      int dropped = groups.keys().size() - keys.size();
+      int place = i < groups.keys().size() ? keys.indexOf(groups.keys().get(i)) : i - dropped;
+      outputs.add(place < 0 ? new Expr.Constant(null, type) : new Expr.Input(place, type));
+    }
+    List<Integer> all = IntStream.range(0, keys.size()).boxed().toList();
+    return new PhysicalPlan.Project(
+        new HashAggregate(rows, keys, List.of(all), groups.calls()), outputs);
   }
 
   private @Nullable PassedColumns join(HashJoin join, boolean isLeft) {
