@@ -1,5 +1,6 @@
 package org.orrery.storage.segment;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.BytesVector;
@@ -29,6 +30,11 @@ public final class KeptBlocks {
 
   private static final int USUAL_COMPRESSION = 3;
 
+  /** Decoding more than these bytes for look-ups waits until scans have cost about as much. */
+  private static final int DECODED_AT_ONCE_BYTES = 1 << 20;
+
+  private static final int SCANS_BEFORE_DECODING = 2;
+
   private static final byte UNSCANNED = 0;
   private static final byte SCANNED = 1;
 
@@ -37,6 +43,8 @@ public final class KeptBlocks {
 
   private final SegmentReader segment;
   private final DecodedBlocks.OfFile decoded = new DecodedBlocks.OfFile();
+
+  private final AtomicInteger scansInstead = new AtomicInteger();
 
   /** What scans have found out about each block. Threads may miss each other's findings. */
   private volatile byte @Nullable [] scans;
@@ -60,7 +68,7 @@ public final class KeptBlocks {
 
   /**
    * Up to how many rows of each block are copied sooner than some columns are decoded; 0 if their
-   * blocks would not stay decoded.
+   * blocks would not stay decoded, or are not yet worth it.
    */
   public int copiedPerBlock(int[] columns, DecoderPool decoders) {
     long missingBytes = 0;
@@ -72,6 +80,10 @@ public final class KeptBlocks {
         boolean isKept = decoded.get(numberOf(column, block)) != null;
         missingBytes += isKept ? 0 : blocks * decodedBytes(column, block);
       }
+    }
+    if (missingBytes > DECODED_AT_ONCE_BYTES && scansInstead.get() < SCANS_BEFORE_DECODING) {
+      scansInstead.incrementAndGet();
+      return 0;
     }
     long forStrings = stringBytes / segment.blockCount() / UNPACKED_BYTES_A_COPY;
     return decoders.decoded().hasRoomLeftFor(missingBytes)
