@@ -1,47 +1,62 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.Vector;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
-import org.orrery.data.type.TypeOrder;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.scan.KeyFilter;
-import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.NarrowPlan;
+import org.orrery.sql.exec.sort.RowOrder;
+import org.orrery.sql.exec.sort.SortOperator;
 import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.exec.top.TopOperator;
 
 /**
- * The rows of a sorted table behind a large OFFSET. Where the first key is unique, it alone is
- * sorted, which tells its values on the page. Only their rows are read with all columns.
+ * The rows of a sort behind a large OFFSET. The first key alone is sorted, which tells its values
+ * on the page, and how many rows come before these. Only their rows are read with all columns.
  */
 final class DeepPage implements Operator {
-
   /** Fewer rows are skipped as fast with all their columns. */
-  private static final int SKIPPED_ROWS_MIN = 4096;
+  private static final int SKIPPED_ROWS_MIN = 256;
 
   /** Each row of the page is looked up, which costs as much as skipping several. */
-  private static final int SKIPPED_ROWS_A_ROW = 32;
+  private static final int SKIPPED_ROWS_A_ROW = 8;
 
-  /** Narrower rows are sorted about as fast as their key. */
-  private static final int COLUMNS_MIN = 6;
+  /** Rows with fewer numbers are sorted about as fast as their key. */
+  private static final int COLUMNS_MIN = 4;
 
   /** Most rows of a page. */
   private static final int PAGE_ROWS_MAX = 1024;
 
+  /** Without an index the page costs a second scan; so many rows pass while one is sorted. */
+  private static final int SCANNED_A_SORTED_ROW = 64;
+
+  /** Rows that share a value with the page's may be this part of the skipped ones, on each side. */
+  private static final int TIES_SHARE = 4;
+
   private final PhysicalPlan.Sort sort;
-  private final int skipped;
-  private final int needed;
+  private final long skipped;
+  private final long needed;
   private final OperatorFactory factory;
   private @Nullable Operator rows;
 
   /** The sorted rows from number {@code skipped} up to {@code needed}. */
-  DeepPage(PhysicalPlan.Sort sort, int skipped, int needed, OperatorFactory factory) {
+  DeepPage(PhysicalPlan.Sort sort, long skipped, long needed, OperatorFactory factory) {
     this.sort = sort;
     this.skipped = skipped;
     this.needed = needed;
@@ -52,6 +67,7 @@ final class DeepPage implements Operator {
   static boolean suits(long skipped, long needed) {
     return skipped >= SKIPPED_ROWS_MIN
         && needed > skipped
+        && needed <= Integer.MAX_VALUE
         && needed - skipped <= Math.min(PAGE_ROWS_MAX, skipped / SKIPPED_ROWS_A_ROW);
   }
 
@@ -59,90 +75,134 @@ final class DeepPage implements Operator {
   public @Nullable Batch next() {
     if (rows == null) {
       PhysicalPlan.Sort ofKey = ofFirstKey();
-      rows = ofKey == null ? from(skipped, sort) : byValues(ofKey);
+      rows = ofKey == null ? null : byValues(ofKey);
+    }
+    if (rows == null) {
+      boolean isTop = needed <= SortOperator.TOP_ROWS_MAX;
+      rows = page(isTop ? factory.topOfRun(sort, (int) needed) : factory.sorted(sort), 0);
     }
     return rows.next();
   }
 
-  private Operator from(long offset, PhysicalPlan.Sort sorted) {
+  /** The page among the sorted rows from a number on. */
+  private Operator page(Operator sorted, long first) {
     var limit =
-        new PhysicalPlan.Limit(
-            sorted,
-            new Expr.Constant(offset, BuiltinTypes.INT8),
-            new Expr.Constant(needed - offset, BuiltinTypes.INT8),
-            List.of());
-    return new LimitOperator(factory.topOfSort(sorted, needed), limit, factory.expressions());
+        new PhysicalPlan.Limit(sort, count(skipped - first), count(needed - skipped), List.of());
+    return new LimitOperator(sorted, limit, factory.expressions());
+  }
+
+  private static Expr count(long rows) {
+    return new Expr.Constant(rows, BuiltinTypes.INT8);
   }
 
   /** A sort of the same rows with the first key alone; null where that would save little. */
   private PhysicalPlan.@Nullable Sort ofFirstKey() {
+    ExecutionContext context = factory.context();
     PhysicalPlan input = sort.input();
-    PhysicalPlan.TableScan scan = Pipelines.parallelScan(input);
-    if (scan == null
-        || !Pipelines.links(input).stream().allMatch(DeepPage::computesNothing)
-        || scan.columns().size() < COLUMNS_MIN
-        || scan.withRowIds()
-        || scan.indexes().firstOf() != null
-        || sort.keys().isEmpty()) {
+    List<SqlType> types = sort.types();
+    if (sort.keys().isEmpty() || !context.hasTables() || !NarrowPlan.isPossible(input, context)) {
       return null;
     }
     SortKey key = sort.keys().getFirst();
-    int scanned = Pipelines.scanColumn(input, key.column());
-    SqlType type = sort.types().get(key.column());
-    if (scanned < 0 || !TypeOrder.isOfLongs(type)) {
+    SqlType type = types.get(key.column());
+    boolean isWide =
+        types.size() >= COLUMNS_MIN
+            || (types.size() > 1 && Each.any(types, each -> each.kind() == PhysicalKind.BYTES));
+    if (!isWide || !ScanOrder.isKept(type) || !KeyFilter.canList(type) || !isPageFoundSoon(key)) {
       return null;
     }
-    int column = scan.columns().get(scanned);
-    if (!scan.table().isUnique(column)) {
-      return null;
-    }
-    var narrow =
-        new PhysicalPlan.TableScan(
-            scan.table(),
-            List.of(column),
-            List.of(scan.columnTypes().get(scanned)),
-            scan.bounds(),
-            null,
-            scan.chunks(),
-            false,
-            scan.indexes());
+    var only = new BitSet();
+    only.set(key.column());
+    var keys =
+        new PhysicalPlan.Project(
+            NarrowPlan.withOnly(input, only, context), List.of(new Expr.Input(key.column(), type)));
     return new PhysicalPlan.Sort(
-        narrow, List.of(new SortKey(0, key.lessThan(), key.isDescending(), key.nullsFirst())));
+        keys, List.of(new SortKey(0, key.lessThan(), key.isDescending(), key.nullsFirst())));
   }
 
-  /** Whether a node only reads or picks columns, so that no error is lost with a skipped row. */
-  private static boolean computesNothing(PhysicalPlan node) {
-    return node instanceof PhysicalPlan.Project project
-        ? project.expressions().stream().allMatch(Expr.Input.class::isInstance)
-        : node instanceof PhysicalPlan.TableScan scan && scan.filter() == null;
+  private boolean isPageFoundSoon(SortKey key) {
+    List<KeySources.Source> sources = KeySources.of(sort.input(), key.column());
+    return !sources.isEmpty()
+        && (Each.all(sources, DeepPage::isIndexed)
+            || needed * SCANNED_A_SORTED_ROW
+                >= Plans.tableRows(sort.input(), factory.context().access()));
   }
 
-  private Operator byValues(PhysicalPlan.Sort ofKey) {
-    var values = new ArrayList<Object>();
-    try (Operator keys = from(skipped - 1L, ofKey)) {
-      for (Batch batch = keys.next(); batch != null; batch = keys.next()) {
-        for (int i = 0; i < batch.size(); i++) {
-          Object value = batch.column(0).get(batch.position(i));
-          // A snapshot may be older than the column's NOT NULL.
-          if (value == null) {
-            return from(skipped, sort);
-          }
-          values.add(value);
-        }
+  private static boolean isIndexed(KeySources.Source source) {
+    return source.scan() instanceof PhysicalPlan.TableScan scan
+        && FewRows.isIndexed(scan, scan.columns().get(source.column()));
+  }
+
+  /**
+   * The page by its values of the first key; null if NULL is among them, or they have many rows.
+   */
+  private @Nullable Operator byValues(PhysicalPlan.Sort ofKey) {
+    long tiesMax = Math.min(skipped / TIES_SHARE, SortOperator.TOP_ROWS_MAX);
+    var found = new PageValues(ofKey);
+    var first = new PhysicalPlan.Limit(ofKey, null, count(needed + tiesMax), List.of());
+    try (Operator keys = factory.create(first)) {
+      for (Batch batch = keys.next(); batch != null && found.add(batch); ) {
+        batch = keys.next();
       }
     }
-    if (values.size() < 2) {
+    if (found.rowCount <= skipped) {
       return factory.create(new PhysicalPlan.Values(List.of(), sort.types()));
     }
-    // A snapshot may see a key twice: in a row that another has deleted, and in one of its own.
-    Object before = values.removeFirst();
-    if (before.equals(values.getFirst())) {
-      return from(skipped, sort);
+    if (found.hasNull || found.before < skipped - tiesMax || found.rowCount == needed + tiesMax) {
+      return null;
     }
     KeyFilter filter =
-        KeyFilter.ofValues(sort.keys().getFirst().column(), ofKey.types().getFirst(), values);
+        KeyFilter.ofValues(sort.keys().getFirst().column(), ofKey.types().getFirst(), found.values);
     Operator input = TopByKeys.passing(sort.input(), List.of(filter), factory);
-    return new TopOperator(input, sort, values.size(), factory.context(), null);
+    int wanted = (int) (needed - found.before);
+    return page(new TopOperator(input, sort, wanted, factory.context(), null), found.before);
+  }
+
+  /** Goes through the sorted values of the first key, up to the last row with one of the page's. */
+  private final class PageValues {
+    private final RowOrder order;
+    private final Vector[] last;
+    private final List<Object> values = new ArrayList<>();
+    private boolean hasNull;
+    private long rowCount;
+
+    /** How many rows come before the page's first value. */
+    private long before;
+
+    PageValues(PhysicalPlan.Sort ofKey) {
+      this.order = new RowOrder(ofKey.keys(), ofKey.types());
+      this.last = new Vector[] {Vector.allocate(ofKey.types().getFirst().kind(), 1)};
+    }
+
+    /** False at the first value behind the page. */
+    boolean add(Batch batch) {
+      Vector[] key = batch.columns();
+      for (int i = 0; i < batch.size(); i++, rowCount++) {
+        int row = batch.position(i);
+        boolean isNew =
+            i > 0
+                ? order.compare(key, batch.position(i - 1), key, row) != 0
+                : rowCount == 0 || order.compare(last, 0, key, row) != 0;
+        if (isNew && rowCount >= needed) {
+          return false;
+        }
+        before = isNew && rowCount <= skipped ? rowCount : before;
+        if (rowCount == skipped || (isNew && rowCount > skipped)) {
+          note(key[0].get(row));
+        }
+      }
+      last[0].clear();
+      last[0].copyFrom(key[0], batch.position(batch.size() - 1), 0);
+      return true;
+    }
+
+    private void note(@Nullable Object value) {
+      if (value == null) {
+        hasNull = true;
+      } else {
+        values.add(value);
+      }
+    }
   }
 
   @Override

@@ -34,12 +34,11 @@ record Limits(OperatorFactory factory, ExecutionContext context, ExpressionCompi
         return known;
       }
       long rows = LimitOperator.rowsNeeded(limit, expressions);
+      long skipped = context.isParallelSafe() ? LimitOperator.rowsSkipped(limit, expressions) : 0;
+      if (DeepPage.suits(skipped, rows) && !NeededRows.matter(limit.input())) {
+        return factory.overSort(limit.input(), sort -> new DeepPage(sort, skipped, rows, factory));
+      }
       if (rows <= SortOperator.TOP_ROWS_MAX) {
-        long skipped = context.isParallelSafe() ? LimitOperator.rowsSkipped(limit, expressions) : 0;
-        if (DeepPage.suits(skipped, rows) && !NeededRows.matter(limit.input())) {
-          return factory.overSort(
-              limit.input(), sort -> new DeepPage(sort, (int) skipped, (int) rows, factory));
-        }
         Operator top = factory.overSort(limit.input(), sort -> factory.topOfRun(sort, (int) rows));
         return new LimitOperator(top, limit, expressions);
       }

@@ -2,6 +2,8 @@ package org.orrery.sql.exec.scan;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
@@ -15,8 +17,8 @@ import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
 import org.orrery.sql.exec.plan.Plans;
 
 /**
- * A plan with the rows and types of another, which reads only the strings that some of its columns
- * need. Its other columns may be NULL.
+ * A plan with the rows and types of another, which reads only what some of its columns need. Its
+ * other columns may be NULL.
  *
  * <p>There is one only where both plans are sure to give the same rows in one execution: they are
  * made of scans, filters, projections, hash joins and unions, and have no volatile call, no user's
@@ -31,7 +33,17 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
 
   /** Whether a plan has the right shape and reads long strings. Cheap, unlike {@link #of}. */
   public static boolean maySuit(PhysicalPlan plan, ExecutionContext context) {
-    return hasLongStrings(plan, context) && isPlain(plan, context) && Plans.isPure(plan);
+    return hasLongStrings(plan, context) && isPossible(plan, context);
+  }
+
+  /** Whether a plan has the right shape. */
+  public static boolean isPossible(PhysicalPlan plan, ExecutionContext context) {
+    return isPlain(plan, context) && Plans.isPure(plan);
+  }
+
+  /** The narrow form of a plan that {@link #isPossible}, whatever it saves. */
+  public static PhysicalPlan withOnly(PhysicalPlan plan, BitSet needed, ExecutionContext context) {
+    return new Narrowing(context, 0).of(plan, needed);
   }
 
   private static boolean hasLongStrings(PhysicalPlan plan, ExecutionContext context) {
@@ -126,28 +138,25 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
       return all;
     }
 
-    /** A needed column takes the place of each string, so that the filter finds its inputs. */
     private PhysicalPlan scan(TableScan scan, BitSet needed) {
-      var columns = new ArrayList<>(scan.columns());
-      var types = new ArrayList<>(scan.columnTypes());
+      List<Integer> kept = needed.stream().boxed().toList();
       var outputs = new ArrayList<Expr>();
-      int filler = filler(scan, needed);
-      for (int i = 0; i < columns.size(); i++) {
-        SqlType type = types.get(i);
-        boolean isLeftOut = filler >= 0 && !needed.get(i) && type.kind() == PhysicalKind.BYTES;
-        outputs.add(isLeftOut ? new Expr.Constant(null, type) : new Expr.Input(i, type));
-        if (isLeftOut) {
-          columns.set(i, columns.get(filler));
-          types.set(i, types.get(filler));
-        }
+      for (SqlType type : scan.columnTypes()) {
+        int place = kept.indexOf(outputs.size());
+        outputs.add(place < 0 ? new Expr.Constant(null, type) : new Expr.Input(place, type));
       }
+      UnaryOperator<Expr> moved =
+          leaf ->
+              leaf instanceof Expr.Input(int index, SqlType type)
+                  ? new Expr.Input(kept.indexOf(index), type)
+                  : leaf;
       var narrow =
           new TableScan(
               scan.table(),
-              columns,
-              types,
+              Each.mapped(kept, scan.columns()::get),
+              Each.mapped(kept, scan.columnTypes()::get),
               scan.bounds(),
-              scan.filter(),
+              scan.filter() == null ? null : Exprs.withLeaves(scan.filter(), moved),
               scan.chunks(),
               false,
               scan.indexes());
@@ -157,17 +166,7 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
       cost += rows * (1 + width);
       saved += rows * gain;
       wideRows += gain > rowGainMin ? rows : 0;
-      return columns.equals(scan.columns()) ? scan : new PhysicalPlan.Project(narrow, outputs);
-    }
-
-    /** A column that is cheap to read again: no string, or else one that is needed; -1 for none. */
-    private static int filler(TableScan scan, BitSet needed) {
-      for (int i = 0; i < scan.columns().size(); i++) {
-        if (scan.columnTypes().get(i).kind() != PhysicalKind.BYTES) {
-          return i;
-        }
-      }
-      return needed.nextSetBit(0);
+      return kept.size() == outputs.size() ? scan : new PhysicalPlan.Project(narrow, outputs);
     }
 
     private PhysicalPlan project(PhysicalPlan.Project project, BitSet needed) {
