@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +56,10 @@ public final class DecodedBlocks {
   @GuardedBy("lock")
   private final SequencedSet<Entry> spare = new LinkedHashSet<>();
 
-  /** Of all blocks. Changes under the lock. */
-  private volatile long bytes;
+  /** Of the blocks of look-ups, and of the spare ones. They change under the lock. */
+  private final AtomicLong bytes = new AtomicLong();
 
-  /** Changes under the lock. */
-  private volatile long spareBytes;
+  private final AtomicLong spareBytes = new AtomicLong();
 
   /** Whether there may be no room for another block. */
   private volatile boolean isFull;
@@ -83,15 +83,15 @@ public final class DecodedBlocks {
 
   /** Whether so many further bytes push only spare blocks out. */
   boolean hasRoomLeftFor(long more) {
-    return more <= bytesMax - (bytes - spareBytes);
+    return more <= bytesMax - bytes.get();
   }
 
   /** Whether there is room for a spare block, and its column of such blocks is small. */
   boolean hasSpareRoomFor(long blockBytes, int blockCount) {
     return blockBytes <= BLOCK_BYTES_MAX
         && blockBytes * blockCount <= bytesMax / 4
-        && spareBytes + blockBytes <= bytesMax / 2
-        && bytes + blockBytes <= bytesMax;
+        && spareBytes.get() + blockBytes <= bytesMax / 2
+        && hasRoomLeftFor(spareBytes.get() + blockBytes);
   }
 
   /** Whether the block that is decoded next should be offered. */
@@ -221,10 +221,9 @@ public final class DecodedBlocks {
       }
       entry.file.mirror(entry.number, entry.values);
       (isSpare ? spare : byAge).add(entry);
-      bytes += entry.bytes;
-      spareBytes += isSpare ? entry.bytes : 0;
+      (isSpare ? spareBytes : bytes).addAndGet(entry.bytes);
       isFull = isSpare ? isFull : !hasRoomLeftFor(entry.bytes);
-      while (bytes > bytesMax) {
+      while (!hasRoomLeftFor(spareBytes.get())) {
         Entry old = (spare.isEmpty() ? byAge : spare).getFirst();
         old.file.entries.remove(old.number);
         old.file.mirror(old.number, null);
@@ -237,11 +236,8 @@ public final class DecodedBlocks {
 
   @GuardedBy("lock")
   private void remove(Entry entry) {
-    bytes -= entry.bytes;
-    if (!byAge.remove(entry)) {
-      spare.remove(entry);
-      spareBytes -= entry.bytes;
-    }
+    byAge.remove(entry);
+    (spare.remove(entry) ? spareBytes : bytes).addAndGet(-entry.bytes);
   }
 
   private void removeAll(OfFile file) {

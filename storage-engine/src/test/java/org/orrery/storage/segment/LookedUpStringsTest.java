@@ -3,6 +3,7 @@ package org.orrery.storage.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -160,8 +161,8 @@ class LookedUpStringsTest {
         bytes[scan] = target.data();
       }
 
-      assertThat(bytes[1]).isNotSameAs(bytes[0]);
-      assertThat(bytes[2] == bytes[1]).isEqualTo(isPlain);
+      // Arrays are equal to themselves alone.
+      assertThat(Arrays.stream(bytes).distinct().count()).isEqualTo(isPlain ? 2 : 3);
     }
   }
 
