@@ -123,6 +123,16 @@ class RandomJoinedRowIT extends DrawnStatements {
         WHERE n / coalesce(low, 0) > 1
         """);
     assertSameRows(
+        """
+        SELECT count(*) FROM wide, (SELECT low FROM bounds WHERE id = 2) b
+        WHERE wide.id > 10 / coalesce(low, 0)
+        """);
+    assertSameRows(
+        """
+        SELECT count(*) FROM wide
+        WHERE EXISTS (SELECT FROM bounds WHERE zero <> 0) AND id > (SELECT 10 / zero FROM bounds)
+        """);
+    assertSameRows(
         "SELECT count(*) FROM wide WHERE EXISTS (SELECT FROM bounds WHERE id = 2) AND id / n > 1");
   }
 }

@@ -19,6 +19,7 @@ import org.orrery.base.list.Each;
 import org.orrery.data.type.Oids;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
+import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.function.FunctionDef;
 
 /** Tells expressions that raise an error for some values from expressions that never do. */
@@ -104,6 +105,21 @@ public final class Failures {
         yield function != null && Oids.isBuiltIn(function.oid()) && isTotal(function);
       }
     };
+  }
+
+  /** Whether a lowered expression or its subqueries divide, or read a text as another type. */
+  public static boolean dividesOrReads(Expr expression) {
+    return Exprs.has(
+        expression,
+        node ->
+            node instanceof Expr.Subquery inner
+                ? Plans.hasExpression(inner.plan(), Failures::isDivisionOrReading)
+                : isDivisionOrReading(node));
+  }
+
+  private static boolean isDivisionOrReading(Expr node) {
+    return node instanceof Expr.TextCast
+        || (node instanceof Expr.Call call && isDivision(call.function()));
   }
 
   private static boolean isTotal(FunctionDef function) {

@@ -207,17 +207,9 @@ final class ScanLowering {
     PhysicalPlan.TableScan bounded = bounded(scan, condition);
     if (!isForScan(condition)) {
       // The scan compares with a bound's value, so it never runs such a subquery itself.
-      Predicate<Expr> isOwn = each -> isForScan(each) || LongBounds.saying(each, bounded) != null;
-      List<Expr> conjuncts = Exprs.conjuncts(condition);
-      List<Expr> own = Each.kept(conjuncts, isOwn);
-      List<Expr> others = Each.kept(conjuncts, isOwn.negate());
-      if (others.isEmpty()) {
-        return bounded.withFilter(
-            scan.filter() == null ? condition : and(scan.filter(), condition));
-      }
-      // What reads no row is tested before the scan is read, so it still guards the rest.
-      return !own.isEmpty() && Each.all(others, Exprs::isTestedFirst)
-          ? new PhysicalPlan.Filter(filter(scan, all(own)), all(others))
+      return Exprs.conjuncts(condition).stream()
+              .allMatch(each -> isForScan(each) || LongBounds.saying(each, bounded) != null)
+          ? bounded.withFilter(scan.filter() == null ? condition : and(scan.filter(), condition))
           : new PhysicalPlan.Filter(bounded, condition);
     }
     PhysicalPlan byBranches = byBranches(scan, condition);
@@ -443,10 +435,6 @@ final class ScanLowering {
   /** A correlated subquery in a filter is better run after everything cheap. */
   private static boolean isForScan(Expr condition) {
     return ScanValues.areAllSubqueries(condition);
-  }
-
-  private static Expr all(List<Expr> conjuncts) {
-    return conjuncts.size() == 1 ? conjuncts.getFirst() : new Expr.And(conjuncts);
   }
 
   private static Expr with(List<Expr> conjuncts, Expr last) {

@@ -13,6 +13,7 @@ import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
@@ -88,14 +89,25 @@ final class SemiJoins {
   Lowered filter(Lowered input, RexNode condition, FilterMaker put) {
     List<Expr> plain = new ArrayList<>();
     List<Expr> withValues = new ArrayList<>();
+    List<Expr> ofNoRow = new ArrayList<>();
     List<RexNode> withSubqueries = new ArrayList<>();
-    for (RexNode conjunct : Failures.safeFirst(condition)) {
+    List<RexNode> conjuncts = Failures.safeFirst(condition);
+    for (RexNode conjunct : conjuncts) {
       if (!SubqueryFinder.hasSubquery(conjunct)) {
         plain.add(expressions.lower(conjunct, input::column));
       } else if (Reevaluation.isMovable(conjunct) && !Failures.needsGuard(conjunct)) {
         Expr lowered = expressions.lower(conjunct, input::column);
         Expr test = plans.inits().withParameters(lowered, input.plan());
-        (Exprs.hasSubquery(test) ? withValues : plain).add(test);
+        if (!Exprs.hasSubquery(test)) {
+          plain.add(test);
+        } else if (isOfNoRow(conjunct)) {
+          ofNoRow.add(test);
+        } else if (Each.any(conjuncts, SemiJoins::isOfNoRow) && Failures.dividesOrReads(test)) {
+          // A scan would raise the error of its bound before such a condition could guard it.
+          withSubqueries.add(conjunct);
+        } else {
+          withValues.add(test);
+        }
       } else {
         withSubqueries.add(conjunct);
       }
@@ -105,6 +117,8 @@ final class SemiJoins {
       // Before the joins, so that they bound the scan.
       filtered = filtered.over(put.filter(filtered.plan(), all(withValues)));
     }
+    filtered =
+        ofNoRow.isEmpty() ? filtered : filtered.over(put.filter(filtered.plan(), all(ofNoRow)));
     List<Expr> last = new ArrayList<>();
     for (RexNode conjunct : withSubqueries) {
       NotIn notIn = NotIn.of(conjunct, filtered.columns().length, context);
@@ -119,6 +133,10 @@ final class SemiJoins {
       }
     }
     return last.isEmpty() ? filtered : filtered.over(put.filter(filtered.plan(), all(last)));
+  }
+
+  private static boolean isOfNoRow(RexNode conjunct) {
+    return SubqueryFinder.hasSubquery(conjunct) && !RexUtil.containsInputRef(conjunct);
   }
 
   /**

@@ -420,11 +420,6 @@ public final class Exprs {
             || (subquery.kind() == Expr.Subquery.Kind.EXISTS && Plans.isPure(subquery.plan())));
   }
 
-  /** Whether a filter tests a conjunct once, before it reads its input. */
-  public static boolean isTestedFirst(Expr conjunct) {
-    return isSameForAllRows(conjunct) && isSteady(conjunct);
-  }
-
   /** Whether nobody can tell when an expression is computed, or how often. */
   public static boolean hasNoTrace(Expr expression) {
     return !has(expression, Exprs::mayLeaveTrace);

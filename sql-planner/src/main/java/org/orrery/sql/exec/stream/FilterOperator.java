@@ -51,7 +51,7 @@ public final class FilterOperator implements Operator {
     this.compiler = compiler;
     int plain = 0;
     for (Expr conjunct : Exprs.conjuncts(condition)) {
-      if (!Exprs.isTestedFirst(conjunct)) {
+      if (!Exprs.isSameForAllRows(conjunct) || !Exprs.isSteady(conjunct)) {
         rest.add(conjunct);
       } else {
         oneTime.add(
