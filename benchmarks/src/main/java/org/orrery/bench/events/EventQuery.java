@@ -34,6 +34,7 @@ enum EventQuery {
       SELECT count(*) FROM views v WHERE NOT EXISTS (SELECT 1 FROM views e WHERE e.visitor =
       v.visitor AND e.time < v.time)
       """),
+  DEEP_PAGE("SELECT * FROM views WHERE site <> # ORDER BY time DESC, id LIMIT 20 OFFSET 50000"),
   LIKE("SELECT count(*) FROM views WHERE url LIKE '%search%#%'"),
   ILIKE("SELECT count(*) FROM views WHERE url ILIKE '%Search_All%#%'"),
   REGEX("SELECT count(*) FROM views WHERE regexp_like(url, '(search|lookup)_all/[0-9]+#')"),

@@ -73,6 +73,16 @@ enum PanelQuery implements FixedQuery {
           VALUES ('user', usage_user), ('system', usage_system), ('idle', usage_idle)
         ) m (metric, value) GROUP BY 1 ORDER BY 1
       """),
+  BY_LABEL(
+      """
+      SELECT label, avg(usage_user) FROM cpu JOIN tags t ON t.id = tags_id,
+        unnest(string_to_array(t.datacenter, '-')) l (label) GROUP BY 1 ORDER BY 1
+      """),
+  LAST_PEAKS(
+      """
+      SELECT time, tags_id FROM cpu, (SELECT max(time) AS newest FROM cpu) n
+        WHERE time < newest - interval '1 minute' AND usage_user > 90 ORDER BY 1 DESC, 2 LIMIT 10
+      """),
   COUNTERS(
       """
       SELECT tags_id, delta(counter_agg(time, usage_user)) FROM cpu GROUP BY 1 ORDER BY 1
