@@ -133,6 +133,11 @@ class RandomJoinedRowIT extends DrawnStatements {
         WHERE EXISTS (SELECT FROM bounds WHERE zero <> 0) AND id > (SELECT 10 / zero FROM bounds)
         """);
     assertSameRows(
+        """
+        SELECT count(*) FROM wide
+        WHERE (SELECT zero FROM bounds) > 0 AND id > ln((SELECT zero FROM bounds))::int
+        """);
+    assertSameRows(
         "SELECT count(*) FROM wide WHERE EXISTS (SELECT FROM bounds WHERE id = 2) AND id / n > 1");
   }
 }

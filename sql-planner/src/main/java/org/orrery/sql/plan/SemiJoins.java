@@ -89,7 +89,6 @@ final class SemiJoins {
   Lowered filter(Lowered input, RexNode condition, FilterMaker put) {
     List<Expr> plain = new ArrayList<>();
     List<Expr> withValues = new ArrayList<>();
-    List<Expr> ofNoRow = new ArrayList<>();
     List<RexNode> withSubqueries = new ArrayList<>();
     List<RexNode> conjuncts = Failures.safeFirst(condition);
     for (RexNode conjunct : conjuncts) {
@@ -100,9 +99,7 @@ final class SemiJoins {
         Expr test = plans.inits().withParameters(lowered, input.plan());
         if (!Exprs.hasSubquery(test)) {
           plain.add(test);
-        } else if (isOfNoRow(conjunct)) {
-          ofNoRow.add(test);
-        } else if (Each.any(conjuncts, SemiJoins::isOfNoRow) && Failures.dividesOrReads(test)) {
+        } else if (Each.any(conjuncts, SemiJoins::isLateGuard) && Failures.dividesOrReads(test)) {
           // A scan would raise the error of its bound before such a condition could guard it.
           withSubqueries.add(conjunct);
         } else {
@@ -117,8 +114,6 @@ final class SemiJoins {
       // Before the joins, so that they bound the scan.
       filtered = filtered.over(put.filter(filtered.plan(), all(withValues)));
     }
-    filtered =
-        ofNoRow.isEmpty() ? filtered : filtered.over(put.filter(filtered.plan(), all(ofNoRow)));
     List<Expr> last = new ArrayList<>();
     for (RexNode conjunct : withSubqueries) {
       NotIn notIn = NotIn.of(conjunct, filtered.columns().length, context);
@@ -135,8 +130,11 @@ final class SemiJoins {
     return last.isEmpty() ? filtered : filtered.over(put.filter(filtered.plan(), all(last)));
   }
 
-  private static boolean isOfNoRow(RexNode conjunct) {
-    return SubqueryFinder.hasSubquery(conjunct) && !RexUtil.containsInputRef(conjunct);
+  /** Whether a conjunct reads no row, and still stands above the scan, as EXISTS does. */
+  private static boolean isLateGuard(RexNode conjunct) {
+    return SubqueryFinder.hasSubquery(conjunct)
+        && !Reevaluation.isMovable(conjunct)
+        && !RexUtil.containsInputRef(conjunct);
   }
 
   /**

@@ -12,12 +12,14 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.orrery.base.list.Each;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.LockRowsRel;
@@ -147,18 +149,21 @@ final class JoinedTotals extends PlanShuttle {
     subqueries.addAll(values);
     RelNode rows = join.getInput(1 - side);
     if (join.getJoinType() == JoinRelType.INNER && !hasOneRow(given)) {
-      rows = LogicalFilter.create(rows, valueOf(rex.makeLiteral(true), row));
+      RelDataType bool = context.types().of(BuiltinTypes.BOOL);
+      rows = LogicalFilter.create(rows, subquery(Expr.Subquery.Kind.EXISTS, row, bool));
     }
     return OneRowJoins.withValues(join, side, values, rows);
   }
 
-  /** A subquery for a value of a row; NULL if there is none. */
-  private RexNode valueOf(RexNode value, RelNode row) {
+  /** A subquery for a column of a row; NULL if there is none. */
+  private RexNode valueOf(RexNode column, RelNode row) {
     RelNode plan =
-        LogicalProject.create(row, List.of(), List.of(value), List.of("value"), Set.of());
-    var form = new PgForm.Subquery(Expr.Subquery.Kind.SCALAR, plan, -1, List.of());
-    return context
-        .rexBuilder()
-        .makeCall(value.getType(), new PgForm(form, value.getType()), List.of());
+        LogicalProject.create(row, List.of(), List.of(column), List.of("value"), Set.of());
+    return subquery(Expr.Subquery.Kind.SCALAR, plan, column.getType());
+  }
+
+  private RexNode subquery(Expr.Subquery.Kind kind, RelNode plan, RelDataType type) {
+    var form = new PgForm.Subquery(kind, plan, -1, List.of());
+    return context.rexBuilder().makeCall(type, new PgForm(form, type), List.of());
   }
 }

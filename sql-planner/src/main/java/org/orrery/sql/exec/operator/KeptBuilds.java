@@ -141,7 +141,8 @@ final class KeptBuilds {
     } else if (known.runCount == known.runsAtCount && known.steady != null && known.cost < NEVER) {
       // The input's own conditions may leave far fewer rows than its table has.
       known.runsAtCount *= COUNT_GROWTH;
-      known.cost = cost(known.steady.right(), true, (long) (known.runCount * ROWS_A_RUN));
+      long counted = (long) (known.runCount * ROWS_A_RUN);
+      known.cost = Math.min(known.cost, cost(known.steady.right(), true, counted));
     }
     double scanned = (double) (context.scannedRows() - known.scannedAtFirstRun);
     if (known.runCount * ROWS_A_RUN + scanned / SCANNED_A_HASHED_ROW < known.cost) {
