@@ -190,40 +190,62 @@ public final class BlockPruner {
 
   /** The first of the ascending values {@code [from, to)}, NULLs last, that may be wanted. */
   public int first(Vector sorted, int from, int to) {
+    if (wantsNull) {
+      return firstNull(sorted, from, to);
+    }
     return listed == 0 || wanted.isNull(0) ? from : search(sorted, from, to, 0, false);
   }
 
-  /**
-   * The next of some ascending values, NULLs last, that may be wanted.
-   *
-   * @param row a value that is not wanted
-   */
-  public int after(Vector sorted, int row, int count) {
-    if (listed < 0 || sorted.isNull(row)) {
-      return row + 1;
+  /** Behind the last of the ascending values {@code [from, to)} that may be wanted. */
+  public int end(Vector sorted, int from, int to) {
+    if (wantsNull || listed == 0) {
+      return wantsNull ? to : from;
     }
-    int next = firstFrom(sorted, row);
-    return next == listed ? count : Math.max(row + 1, search(sorted, row, count, next, false));
+    int last = listed < 0 ? 1 : listed - 1;
+    return wanted.isNull(last) ? firstNull(sorted, from, to) : search(sorted, from, to, last, true);
+  }
+
+  /**
+   * The next wanted value, or {@code to}.
+   *
+   * @param from not before {@link #first}
+   * @param to what {@link #end} has given
+   */
+  public int next(Vector sorted, int from, int to) {
+    int row = from;
+    while (listed >= 0 && row < to) {
+      int value = firstFrom(sorted, row);
+      if (PlainOrder.compare(wanted, value, sorted, row) == 0) {
+        break;
+      }
+      row = search(sorted, row + 1, to, value, false);
+    }
+    return row;
   }
 
   /** The places of the wanted ones among some ascending values, NULLs last. */
   public int[] placesIn(Vector sorted, int count) {
     IntStream.Builder places = IntStream.builder();
     int end = end(sorted, 0, count);
-    for (int row = first(sorted, 0, end); row < end; ) {
-      if (wants(sorted, row)) {
-        places.add(row++);
-      } else {
-        row = after(sorted, row, end);
-      }
+    int first = first(sorted, 0, end);
+    for (int row = next(sorted, first, end); row < end; row = next(sorted, row + 1, end)) {
+      places.add(row);
     }
     return places.build().toArray();
   }
 
-  /** Behind the last of the ascending values {@code [from, to)} that may be wanted. */
-  public int end(Vector sorted, int from, int to) {
-    int last = listed < 0 ? 1 : listed - 1;
-    return last < 0 || wanted.isNull(last) ? to : search(sorted, from, to, last, true);
+  private static int firstNull(Vector sorted, int from, int to) {
+    int low = sorted.mayHaveNulls() ? from : to;
+    int high = to;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (sorted.isNull(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
   }
 
   /** The first value that is at least a bound, or greater than it. */

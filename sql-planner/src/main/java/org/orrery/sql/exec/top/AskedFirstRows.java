@@ -4,18 +4,23 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.eval.Subplans.Found;
+import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.PhysicalPlan.TableScan.Comparison;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.plan.SortKey;
 import org.orrery.sql.exec.rows.QueryMemory;
+import org.orrery.sql.exec.scan.ColumnSamples;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.PassingRows;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -45,6 +50,9 @@ public final class AskedFirstRows {
 
   /** So many rows are looked up and compared in less time than a key's own run takes. */
   private static final int LOOKED_UP_ROWS_A_KEY = 32;
+
+  private static final Set<Comparison> UPPER_BOUNDS =
+      Set.of(Comparison.LESS, Comparison.LESS_OR_EQUAL);
 
   private final PhysicalPlan.TableScan scan;
 
@@ -130,6 +138,26 @@ public final class AskedFirstRows {
         nulls[i].setAllNull(Batch.ROWS_MAX);
       }
     }
+  }
+
+  /**
+   * Whether an index of a plain table may find few enough rows for each key.
+   *
+   * @param key a column of the scan
+   */
+  static boolean mayLookUp(PhysicalPlan.TableScan scan, int key, ExecutionContext context) {
+    int column = scan.columns().get(key);
+    if (!FewRows.isIndexed(scan, column)) {
+      return false;
+    }
+    // No sample tells what a bound leaves. One from above alone mostly leaves much of the past.
+    if (Each.any(scan.bounds(), bound -> !UPPER_BOUNDS.contains(bound.comparison()))) {
+      return true;
+    }
+    SqlType type = scan.columnTypes().get(key);
+    double keys = context.session(ColumnSamples.class).valueCount(scan.table(), column, type);
+    double rows = context.access().rowsEstimate(scan.table().storageId());
+    return keys == 0 || rows <= keys * LOOKED_UP_ROWS_A_KEY * SearchCosts.REJECTED_A_KEPT_ROW;
   }
 
   /** The place of a column of the scan among the kept ones, to which it is added if necessary. */

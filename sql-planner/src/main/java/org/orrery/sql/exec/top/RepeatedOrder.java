@@ -19,7 +19,6 @@ import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.Evaluator;
 import org.orrery.sql.exec.eval.ExpressionCompiler;
 import org.orrery.sql.exec.eval.Operators;
-import org.orrery.sql.exec.join.FewRows;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FirstOfKeys;
@@ -430,7 +429,7 @@ public final class RepeatedOrder {
         && !bounds.isNarrowedBeyond(edges)
         && KeyFilter.canList(scan.columnTypes().get(keyColumns.getFirst()))
         && (isPlain
-            ? FewRows.isIndexed(bounds.alone(), keyBounds().getFirst().column())
+            ? AskedFirstRows.mayLookUp(bounds.alone(), keyColumns.getFirst(), factory.context())
             : findsKeys())) {
       listedFirsts =
           new AskedFirstRows(

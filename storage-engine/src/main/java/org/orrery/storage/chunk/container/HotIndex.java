@@ -134,19 +134,8 @@ public final class HotIndex {
     }
     var search = new Search(wanted);
     Runs current = follow(rowCount, search.isOfIntegers() ? INTEGERS_PER_VALUE : 1);
-    List<ColumnRange> ranges = wanted.ranges();
-    List<Object> listed = ranges.getLast().anyOf();
-    if (listed == null) {
-      search.bound(ranges.getLast().low(), ranges.getLast().high());
-      search.in(current, limit);
-    } else {
-      for (Object each : listed) {
-        search.bound(each, each);
-        search.in(current, limit);
-        if (search.count > limit) {
-          break;
-        }
-      }
+    for (int[] run : current.sorted) {
+      search.in(run, 0, run.length, 0, limit);
     }
     WantedRows found = search.count > limit ? null : search.found(current.end, rowCount);
     if (wanted.isOneKey()) {
@@ -245,6 +234,9 @@ public final class HotIndex {
     /** The first column if it has integers, which are compared as they are. */
     private final @Nullable LongColumn integers;
 
+    /** So many columns are compared with their bounds. */
+    private int boundCount;
+
     private int[] found = new int[4];
     private int count;
 
@@ -272,39 +264,63 @@ public final class HotIndex {
           && !wanted.pruners().getFirst().wantsNull();
     }
 
-    /** Bounds of the last column; null where open. */
-    void bound(@Nullable Object low, @Nullable Object high) {
-      Vector last = bounds[bounds.length - 1];
-      last.clear();
-      last.set(0, low);
-      last.set(1, high);
+    /**
+     * Searches a part of a run, until the rows are more than a limit.
+     *
+     * @param fixed so many columns have one value as their bounds
+     */
+    void in(int[] run, int from, int to, int fixed, int limit) {
+      int open = fixed;
+      while (open < columns.length && wanted.isOne(open)) {
+        open++;
+      }
+      ColumnRange range = open < columns.length ? wanted.ranges().get(open) : null;
+      List<Object> listed = range == null ? null : range.anyOf();
+      if (range != null && listed != null && fixed > 0) {
+        bound(open, range.low(), range.high());
+      }
+      boundCount = Math.min(columns.length, open + 1);
+      boolean isFirstList = listed != null && fixed == 0;
+      int first = isFirstList ? from : position(run, from, to, 0);
+      int end = isFirstList ? to : end(run, first, to);
+      if (listed == null || (!isFirstList && end - first <= listed.size())) {
+        add(run, first, end, limit);
+        return;
+      }
+      for (int i = 0; i < listed.size() && count <= limit; i++) {
+        bound(open, listed.get(i), listed.get(i));
+        in(run, first, end, open + 1, limit);
+      }
     }
 
-    void in(Runs searched, int limit) {
-      for (int[] run : searched.sorted) {
-        int from = position(run, 0, run.length, 0);
-        int to = end(run, from);
-        if (count + to - from > limit) {
-          count = limit + 1;
-          return;
-        }
-        if (count + to - from > found.length) {
-          found = Arrays.copyOf(found, Math.max(2 * found.length, count + to - from));
-        }
-        System.arraycopy(run, from, found, count, to - from);
-        count += to - from;
+    /** Bounds of a column; null where open. */
+    private void bound(int column, @Nullable Object low, @Nullable Object high) {
+      bounds[column].clear();
+      bounds[column].set(0, low);
+      bounds[column].set(1, high);
+    }
+
+    private void add(int[] run, int from, int to, int limit) {
+      if (count + to - from > limit) {
+        count = limit + 1;
+        return;
       }
+      if (count + to - from > found.length) {
+        found = Arrays.copyOf(found, Math.max(2 * found.length, count + to - from));
+      }
+      System.arraycopy(run, from, found, count, to - from);
+      count += to - from;
     }
 
     /** The first row of a run above the upper bounds, most often near to {@code from}. */
-    private int end(int[] run, int from) {
+    private int end(int[] run, int from, int to) {
       int low = from;
       int step = 1;
-      while (low + step <= run.length && compare(run[low + step - 1], 1) <= 0) {
+      while (low + step <= to && compare(run[low + step - 1], 1) <= 0) {
         low += step;
         step *= 2;
       }
-      return position(run, low, Math.min(run.length, low + step), 1);
+      return position(run, low, Math.min(to, low + step), 1);
     }
 
     /** The first row of a part at or above the lower bounds, or above the upper ones. */
@@ -324,7 +340,7 @@ public final class HotIndex {
     }
 
     private int compare(int row, int bound) {
-      for (int i = 0; i < columns.length; i++) {
+      for (int i = 0; i < boundCount; i++) {
         if (bounds[i].isNull(bound) && !wanted.pruners().get(i).wantsNull()) {
           // An open range ends before the NULLs.
           return bound == 1 && columns[i].isNull(row) ? 1 : 0;

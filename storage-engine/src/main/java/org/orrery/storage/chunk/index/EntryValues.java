@@ -8,6 +8,8 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.schema.ColumnSchema;
+import org.orrery.storage.codec.BlockRows;
+import org.orrery.storage.kernel.RadixSort;
 
 /**
  * The values that a scan reads of an index's columns, taken from the entries that a search finds.
@@ -19,22 +21,24 @@ public final class EntryValues {
   /** Longer strings are read from the segment after all. */
   private static final long COLUMN_BYTES_MAX = 8 << 20;
 
-  private static final int FIRST_CAPACITY = 16;
-
   private final List<ColumnSchema> columns;
 
   /** Null for a column that has been given up. */
   private final @Nullable Vector[] values;
 
-  /** For each entry its row in the segment, then its own number. */
-  private long[] entries = new long[FIRST_CAPACITY];
-
+  private int capacity = 16;
   private int count;
+
+  /** The rows that were found, ascending. */
+  private long[] rows = {};
+
+  /** For each of them the place of its values. */
+  private int[] places = {};
 
   private EntryValues(List<ColumnSchema> columns) {
     this.columns = columns;
     this.values = new Vector[columns.size()];
-    Arrays.setAll(values, i -> Vector.allocate(columns.get(i).kind(), FIRST_CAPACITY));
+    Arrays.setAll(values, i -> Vector.allocate(columns.get(i).kind(), capacity));
   }
 
   /** Null if the scan reads no column that a search of the index should give. */
@@ -70,56 +74,71 @@ public final class EntryValues {
   }
 
   /**
-   * Takes an entry of a block of the index.
+   * Takes some entries of a block of the index, and gives up a column that becomes too large.
    *
    * @param block the values of {@link #columns}
-   * @param ordinal the entry's row in the segment
    */
-  void add(Vector[] block, int row, int ordinal) {
-    if (count == entries.length) {
-      entries = Arrays.copyOf(entries, 2 * count);
-      Arrays.setAll(values, i -> doubled(values[i]));
+  void add(Vector[] block, RowStretches entries) {
+    if (count + entries.rowCount() > capacity) {
+      capacity = Math.max(4 * capacity, count + entries.rowCount());
+      Arrays.setAll(values, i -> enlarged(values[i]));
     }
     for (int i = 0; i < values.length; i++) {
       Vector target = values[i];
       if (target != null) {
-        target.copyFrom(block[i], row, count);
+        copy(block[i], entries, target);
+        values[i] = target.retainedBytes() > COLUMN_BYTES_MAX ? null : target;
       }
     }
-    entries[count] = (long) ordinal << Integer.SIZE | count;
-    count++;
+    count += entries.rowCount();
   }
 
-  private @Nullable Vector doubled(@Nullable Vector full) {
+  private void copy(Vector block, RowStretches entries, Vector target) {
+    int place = count;
+    for (int i = 0; i < entries.size(); i++) {
+      BlockRows.copy(block, entries.from(i), target, place, entries.to(i) - entries.from(i));
+      place += entries.to(i) - entries.from(i);
+    }
+  }
+
+  private @Nullable Vector enlarged(@Nullable Vector full) {
     if (full == null) {
       return null;
     }
-    Vector larger = Vector.allocate(full.kind(), 2 * count);
-    for (int row = 0; row < count; row++) {
-      larger.copyFrom(full, row, row);
-    }
+    Vector larger = Vector.allocate(full.kind(), capacity);
+    BlockRows.copy(full, 0, larger, 0, count);
     return larger;
   }
 
-  /** Gives up the columns that have become too large. */
-  void endBlock() {
-    for (int i = 0; i < values.length; i++) {
-      Vector taken = values[i];
-      values[i] = taken != null && taken.retainedBytes() > COLUMN_BYTES_MAX ? null : taken;
+  /**
+   * Ends the search.
+   *
+   * @param ordinals the segment's row of each entry that was taken; the array is used up
+   */
+  WantedRows rowsOf(int[] ordinals) {
+    rows = new long[count];
+    places = new int[count];
+    for (int i = 0; i < count; i++) {
+      rows[i] = ordinals[i];
+      places[i] = i;
     }
+    new RadixSort(places, rows).sort(0, count);
+    for (int i = 0; i < count; i++) {
+      ordinals[i] = (int) rows[i];
+    }
+    return new WantedRows(ordinals, count);
   }
 
   /** For some ascending rows that were found, where {@link #column} has their values. */
-  public int[] placesOf(int[] rows) {
-    Arrays.sort(entries, 0, count);
-    var places = new int[rows.length];
-    for (int i = 0, entry = 0; i < rows.length; i++) {
-      while (entries[entry] >>> Integer.SIZE != rows[i]) {
-        entry++;
+  public int[] placesOf(int[] some) {
+    var ofSome = new int[some.length];
+    for (int i = 0, found = 0; i < some.length; i++) {
+      while (rows[found] != some[i]) {
+        found++;
       }
-      places[i] = (int) entries[entry];
+      ofSome[i] = places[found];
     }
-    return places;
+    return ofSome;
   }
 
   /** The values of a column, not to be changed; null if they are not here. */

@@ -3,9 +3,11 @@ package org.orrery.storage.chunk.index;
 import static org.orrery.storage.segment.SegmentFormat.PAGE_BLOCKS_MAX;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
@@ -20,8 +22,8 @@ import org.orrery.storage.segment.BlockPruner;
 import org.orrery.storage.segment.SortedBlocks;
 
 /**
- * What a scan wants of an index: ranges of its first columns, all but the last of them single
- * values. Immutable.
+ * What a scan wants of an index: a value, a list or a range for each of its first columns.
+ * Immutable.
  *
  * @param index the index's columns
  * @param columns the columns with a range; a prefix of {@code index}, not empty
@@ -34,12 +36,14 @@ public record KeyRanges(
     List<ColumnRange> ranges,
     List<BlockPruner> pruners) {
 
-  private static final int LIST_WEIGHT = 4;
+  /** A longer list takes more searches than the rows of a range are likely to cost. */
+  private static final int SHORT_LIST_MAX = 64;
+
   private static final ScanRequest.Branch NO_BRANCH = new ScanRequest.Branch(List.of(), List.of());
 
   /**
-   * The ranges that a scan asks of each index, the longest usable prefixes first. Behind the best
-   * come only indexes that are asked for values or lists of other columns.
+   * The ranges that a scan asks of each index, the most promising first. An index is left out if an
+   * earlier one finds the rows of all its ranges as quickly.
    */
   public static List<KeyRanges> of(ScanRequest request) {
     var all = new ArrayList<KeyRanges>(1);
@@ -56,9 +60,9 @@ public record KeyRanges(
       return all;
     }
     all.sort(Comparator.comparingInt(KeyRanges::weight).reversed());
-    var useful = new ArrayList<>(all.subList(0, 1));
+    var useful = new ArrayList<KeyRanges>(all.size());
     for (KeyRanges each : all) {
-      if (each.weight() >= LIST_WEIGHT && !each.isCoveredBy(useful)) {
+      if (!each.isCoveredBy(useful)) {
         useful.add(each);
       }
     }
@@ -88,6 +92,7 @@ public record KeyRanges(
       KeyRanges best = null;
       for (List<Integer> index : request.schema().indexes()) {
         KeyRanges ranges = TermKind.of(index) == null ? of(request, index, branch) : null;
+        ranges = ranges == null ? null : ranges.leading();
         if (ranges != null
             && ranges.asksOneOf(branch)
             && (best == null || ranges.weight() > best.weight())) {
@@ -122,77 +127,59 @@ public record KeyRanges(
     return new KeyRanges(index, columns, ranges, pruners);
   }
 
-  /** The same with fewer values, at least one, in the list of the last column. */
-  public KeyRanges withLast(List<Object> values) {
-    var last =
-        new ColumnRange(ranges.getLast().column(), values.getFirst(), values.getLast(), values);
+  /** The same with fewer values, at least one, in the list of a column. */
+  public KeyRanges withList(int column, List<Object> values) {
+    var list =
+        new ColumnRange(ranges.get(column).column(), values.getFirst(), values.getLast(), values);
     var newRanges = new ArrayList<>(ranges);
     var newPruners = new ArrayList<>(pruners);
-    newRanges.set(ranges.size() - 1, last);
-    newPruners.set(ranges.size() - 1, pruner(last, columns.getLast()));
+    newRanges.set(column, list);
+    newPruners.set(column, pruner(list, columns.get(column)));
     return new KeyRanges(index, columns, newRanges, newPruners);
+  }
+
+  /** The same up to the first list or range. */
+  public KeyRanges leading() {
+    int count = 1;
+    while (count < ranges.size() && isOne(count - 1)) {
+      count++;
+    }
+    return count == ranges.size()
+        ? this
+        : new KeyRanges(
+            index, columns.subList(0, count), ranges.subList(0, count), pruners.subList(0, count));
   }
 
   private static BlockPruner pruner(ColumnRange range, ColumnSchema column) {
     return isNull(range) ? BlockPruner.ofNull(column.kind()) : BlockPruner.of(range, column.kind());
   }
 
-  /** Whether one of the other indexes is asked for all columns that this one is asked for. */
   private boolean isCoveredBy(List<KeyRanges> others) {
-    for (KeyRanges other : others) {
-      if (other.askedIds().containsAll(askedIds())) {
-        return true;
-      }
-    }
-    return false;
+    List<Integer> askedIds = index.subList(0, columns.size());
+    return Each.any(
+        others,
+        other ->
+            other.index.subList(0, other.boundingCount()).containsAll(askedIds)
+                && other.searchCount() <= Math.max(SHORT_LIST_MAX, searchCount()));
   }
 
-  private List<Integer> askedIds() {
-    return index.subList(0, columns.size());
+  /** The columns up to the first range. Further ones leave out entries only between its ends. */
+  private int boundingCount() {
+    int count = 1;
+    while (count < ranges.size() && isOfValues(count - 1)) {
+      count++;
+    }
+    return count;
   }
 
-  /**
-   * What a scan asks of an index for each value of a list, where it asks for the columns behind the
-   * list too. None when no index has such columns, or when that takes more searches.
-   */
-  public static List<KeyRanges> ofCombinations(ScanRequest request, int searchesMax) {
-    List<KeyRanges> best = List.of();
-    for (List<Integer> index : request.schema().indexes()) {
-      KeyRanges first = index.size() > 1 && TermKind.of(index) == null ? of(request, index) : null;
-      List<KeyRanges> each = first == null ? List.of() : first.byValues(request, searchesMax);
-      if (!each.isEmpty()
-          && (best.isEmpty() || each.getFirst().weight() > best.getFirst().weight())) {
-        best = each;
-      }
+  /** How many combinations the values of the lists have. */
+  public int searchCount() {
+    long count = 1;
+    for (int i = 0; i < ranges.size(); i++) {
+      List<Object> listed = ranges.get(i).anyOf();
+      count = Math.min(Integer.MAX_VALUE, count * (listed == null ? 1 : listed.size()));
     }
-    return best;
-  }
-
-  private List<KeyRanges> byValues(ScanRequest request, int searchesMax) {
-    ColumnRange last = ranges.getLast();
-    List<Object> listed = last.anyOf();
-    if (listed == null || columns.size() == index.size() || listed.size() > searchesMax) {
-      return List.of();
-    }
-    var all = new ArrayList<KeyRanges>();
-    for (Object value : listed) {
-      var values = new ArrayList<>(ranges);
-      values.set(values.size() - 1, new ColumnRange(last.column(), value, value));
-      KeyRanges longer = of(request, index, new ScanRequest.Branch(values, List.of()));
-      if (longer == null
-          || longer.columns.size() == columns.size()
-          || (long) longer.searches() * listed.size() > searchesMax) {
-        return List.of();
-      }
-      List<KeyRanges> further = longer.byValues(request, searchesMax / listed.size());
-      all.addAll(further.isEmpty() ? List.of(longer) : further);
-    }
-    return all;
-  }
-
-  private int searches() {
-    List<Object> listed = ranges.getLast().anyOf();
-    return listed == null ? 1 : listed.size();
+    return (int) count;
   }
 
   private static @Nullable KeyRanges of(ScanRequest request, List<Integer> index) {
@@ -218,9 +205,6 @@ public record KeyRanges(
       columns.add(column);
       ranges.add(range);
       pruners.add(pruner(range, column));
-      if (!isOne(range)) {
-        break;
-      }
     }
     return columns.isEmpty() ? null : new KeyRanges(index, columns, ranges, pruners);
   }
@@ -246,14 +230,19 @@ public record KeyRanges(
     return isNull(range) || (low != null && high != null && PlainOrder.compare(low, high) == 0);
   }
 
+  /** Whether one value is wanted of a column, which may be NULL. */
+  public boolean isOne(int column) {
+    return isOne(ranges.get(column));
+  }
+
   /** How much the ranges leave out, roughly: single values, then lists, then ranges and NULL. */
   private int weight() {
     int weight = 0;
-    for (ColumnRange range : ranges) {
+    for (ColumnRange range : ranges.subList(0, boundingCount())) {
       if (isOne(range) && !isNull(range)) {
         weight += 8;
       } else if (range.anyOf() != null) {
-        weight += LIST_WEIGHT;
+        weight += 4;
       } else {
         weight += range.low() != null && range.high() != null ? 2 : 1;
       }
@@ -263,7 +252,7 @@ public record KeyRanges(
 
   /** Whether all ranges are single values. */
   public boolean isOneKey() {
-    return isOne(ranges.getLast());
+    return Each.all(ranges, KeyRanges::isOne);
   }
 
   /** The value that each wanted row has in a column, bit for bit; null when that is not known. */
@@ -281,62 +270,106 @@ public record KeyRanges(
 
   /** Whether all ranges are single values or lists of them. */
   public boolean isOfValues() {
-    return isOneKey() || ranges.getLast().anyOf() != null;
+    return boundingCount() == ranges.size() && isOfValues(ranges.size() - 1);
+  }
+
+  /** Whether a column's range is a single value or a list. */
+  public boolean isOfValues(int column) {
+    return ranges.get(column).anyOf() != null || isOne(column);
   }
 
   /**
-   * The blocks of a page that may have wanted rows, as bits.
+   * The blocks of a file that may have wanted rows, ascending.
    *
-   * @param blockCount of the whole file
    * @param sortedCount by so many of the index's columns each block ascends
    */
-  public long[] candidates(BlockPages pages, int page, int blockCount, int sortedCount) {
-    var candidates = new long[PAGE_BLOCKS_MAX / Long.SIZE];
-    VersionRuns.setRange(
-        candidates, 0, Math.min(PAGE_BLOCKS_MAX, blockCount - page * PAGE_BLOCKS_MAX));
-    for (int i = 0; i < columns.size(); i++) {
-      pages.prune(columns.get(i).columnId(), page, pruners.get(i), candidates);
+  public int[] candidates(BlockPages pages, int blockCount, int sortedCount) {
+    var blocks = new int[0];
+    var bits = new long[PAGE_BLOCKS_MAX / Long.SIZE];
+    for (int first = 0; first < blockCount; first += PAGE_BLOCKS_MAX) {
+      int page = first / PAGE_BLOCKS_MAX;
+      VersionRuns.setRange(bits, 0, Math.min(PAGE_BLOCKS_MAX, blockCount - first));
+      for (int i = 0; i < columns.size(); i++) {
+        pages.prune(columns.get(i).columnId(), page, pruners.get(i), bits);
+      }
+      if (sortedCount > 1) {
+        new SortedBlocks(pages, index.subList(0, sortedCount)).prune(page, pruners, bits);
+      }
+      blocks = moved(bits, first, blocks);
     }
-    if (sortedCount > 1) {
-      new SortedBlocks(pages, index.subList(0, sortedCount)).prune(page, pruners, candidates);
+    return blocks;
+  }
+
+  /** Some blocks followed by those whose bits are set, which it clears. */
+  private static int[] moved(long[] bits, int firstBlock, int[] before) {
+    int count = before.length;
+    for (long word : bits) {
+      count += Long.bitCount(word);
     }
-    return candidates;
+    int[] all = count == before.length ? before : Arrays.copyOf(before, count);
+    for (int word = 0, place = before.length; place < count; word++) {
+      for (; bits[word] != 0; bits[word] &= bits[word] - 1) {
+        all[place++] = firstBlock + word * Long.SIZE + Long.numberOfTrailingZeros(bits[word]);
+      }
+    }
+    return all;
   }
 
   /**
-   * The rows of a block among which the wanted ones are.
-   *
-   * @param sorted the last of the columns in whose order these rows are
-   */
-  public record Stretch(int from, int to, int sorted) {}
-
-  /**
-   * Searches a block, one column after the other: rows that have one value of a column are in the
-   * order of the next.
+   * Finds the wanted rows of a block.
    *
    * @param sortedCount by so many columns the block ascends, NULLs last; at least one
+   * @param found loses what it had
    */
-  public Stretch search(Vector[] keys, int rowCount, int sortedCount) {
-    int from = 0;
-    int to = rowCount;
-    for (int i = 0; ; i++) {
-      BlockPruner pruner = pruners.get(i);
-      to = pruner.end(keys[i], from, to);
-      from = pruner.first(keys[i], from, to);
-      while (pruner.wantsNull() && from < to && !keys[i].isNull(from)) {
-        from++;
+  public void search(Vector[] keys, int rowCount, int sortedCount, RowStretches found) {
+    found.clear();
+    search(keys, 0, 0, rowCount, sortedCount, found);
+  }
+
+  /** Searches rows that are equal in the columns before one, and so in the order of that one. */
+  private void search(
+      Vector[] keys, int column, int from, int to, int sortedCount, RowStretches found) {
+    BlockPruner pruner = pruners.get(column);
+    Vector key = keys[column];
+    boolean ordersNext = column + 1 < sortedCount && SortedBlocks.ordersNext(key);
+    boolean isByValue = ranges.get(column).anyOf() != null || (ordersNext && !isOne(column));
+    int end = pruner.end(key, from, to);
+    int row = pruner.next(key, pruner.first(key, from, end), end);
+    while (row < end) {
+      int behind = isByValue ? behindEqual(key, row, end) : end;
+      if (column + 1 == keys.length) {
+        found.add(row, behind);
+      } else if (ordersNext) {
+        search(keys, column + 1, row, behind, sortedCount, found);
+      } else {
+        test(keys, row, behind, found);
       }
-      if (i + 1 == sortedCount || !SortedBlocks.ordersNext(keys[i])) {
-        return new Stretch(from, to, i);
-      }
+      row = pruner.next(key, behind, end);
     }
   }
 
-  /** The next row of a stretch that may be wanted, after one that is not. */
-  public int after(Vector[] keys, Stretch stretch, int row) {
-    return stretch.sorted + 1 == keys.length
-        ? pruners.getLast().after(keys[stretch.sorted], row, stretch.to)
-        : row + 1;
+  /** The row behind those that equal a row, among ascending values without NULLs. */
+  private static int behindEqual(Vector sorted, int row, int to) {
+    int low = row + 1;
+    int high = to;
+    // Equal values are mostly few, so the steps begin small.
+    for (int step = 0; low < high; step = Math.min(to, 2 * step + 1)) {
+      int middle = low + Math.min(step, (high - low) / 2);
+      if (PlainOrder.compare(sorted, middle, sorted, row) == 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private void test(Vector[] keys, int from, int to, RowStretches found) {
+    for (int row = from; row < to; row++) {
+      if (wants(keys, row)) {
+        found.add(row, row + 1);
+      }
+    }
   }
 
   /** Whether a row of an index's columns is wanted. */

@@ -14,7 +14,6 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
-import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.term.TermKind;
 import org.orrery.storage.api.schema.ColumnSchema;
@@ -103,34 +102,71 @@ public final class SegmentIndex {
   }
 
   /**
-   * The rows of the segment that are wanted.
+   * The blocks of the file that a search reads, ascending; null when the file was let go.
    *
-   * @param limit give up when there are more
-   * @param values takes the values of their entries; null if none are wanted
-   * @return null when there are, or the file was let go
    * @throws OrreryException {@code XX001} when the file is damaged
    */
-  public @Nullable WantedRows find(KeyRanges wanted, int limit, @Nullable EntryValues values) {
-    return search(wanted, limit, null, values);
-  }
-
-  /**
-   * The same among some rows, for one term. The rows of a term ascend, so they are searched for and
-   * not read.
-   *
-   * @param among ascending; null for all rows
-   */
-  public @Nullable WantedRows findAmong(KeyRanges wanted, int limit, int @Nullable [] among) {
-    return search(wanted, limit, among, null);
-  }
-
-  private @Nullable WantedRows search(
-      KeyRanges wanted, int limit, int @Nullable [] among, @Nullable EntryValues values) {
+  public int @Nullable [] blocksOf(KeyRanges wanted) {
     if (!handle.tryAcquire()) {
       return null;
     }
     try {
-      return new Search(handle.reader(), wanted, limit, among, values, decoders).run();
+      SegmentReader reader = handle.reader();
+      BlockPages pages = (id, block) -> reader.boundsOf(reader.columnIndex(id), block);
+      return wanted.candidates(pages, reader.blockCount(), sortedCount(wanted));
+    } finally {
+      handle.release();
+    }
+  }
+
+  /** By so many columns each block ascends. Spans are sorted by their beginnings alone. */
+  private static int sortedCount(KeyRanges wanted) {
+    return TermKind.of(wanted.index()) == null ? wanted.columns().size() : 1;
+  }
+
+  /** Whether a search of so many blocks is sure to find, or to pass, more entries than a limit. */
+  public static boolean isTooWide(KeyRanges wanted, int blockCount, int limit) {
+    // A range, and each value of a list, takes its blocks whole, except two for each column.
+    long edges = 2L * wanted.columns().size() * wanted.searchCount();
+    return (blockCount - edges) * Batch.ROWS_MAX > limit;
+  }
+
+  /**
+   * The rows of the segment that are wanted.
+   *
+   * @param blocks what {@link #blocksOf} has given
+   * @param limit give up when there are more rows
+   * @param values takes the values of their entries; null if none are wanted
+   * @return null when there are, or the file was let go
+   * @throws OrreryException {@code XX001} when the file is damaged
+   */
+  public @Nullable WantedRows find(
+      KeyRanges wanted, int[] blocks, int limit, @Nullable EntryValues values) {
+    return search(wanted, blocks, limit, null, values);
+  }
+
+  /**
+   * The same without values, and among some rows if one term is wanted. The rows of a term ascend,
+   * so they are searched for and not read.
+   *
+   * @param among ascending; null for all rows
+   */
+  public @Nullable WantedRows find(KeyRanges wanted, int limit, int @Nullable [] among) {
+    int[] blocks = blocksOf(wanted);
+    return blocks == null ? null : search(wanted, blocks, limit, among, null);
+  }
+
+  private @Nullable WantedRows search(
+      KeyRanges wanted,
+      int[] blocks,
+      int limit,
+      int @Nullable [] among,
+      @Nullable EntryValues values) {
+    if (isTooWide(wanted, blocks.length, limit) || !handle.tryAcquire()) {
+      return null;
+    }
+    try {
+      return new Search(handle.reader(), wanted, among, values, decoders).in(blocks, limit);
     } finally {
       handle.release();
     }
@@ -295,119 +331,73 @@ public final class SegmentIndex {
   }
 
   private static final class Search {
-    private static final Vector[] NO_VECTORS = {};
-
     private final SegmentReader reader;
     private final KeyRanges wanted;
-    private final int limit;
     private final int @Nullable [] among;
     private final @Nullable EntryValues values;
     private final int[] columns;
     private final Vector[] keys;
-    private final int sortedCount;
     private final DecoderPool decoders;
-    private int[] found = new int[16];
+    private final RowStretches stretches = new RowStretches();
+    private int[] found = new int[1];
     private int count;
 
     Search(
         SegmentReader reader,
         KeyRanges wanted,
-        int limit,
         int @Nullable [] among,
         @Nullable EntryValues values,
         DecoderPool decoders) {
-      this.among = among;
+      this.among = wanted.columns().size() == 1 ? among : null;
       this.values = values;
       this.decoders = decoders;
       this.reader = reader;
       this.wanted = wanted;
-      this.limit = limit;
       columns = new int[wanted.columns().size()];
       keys = new Vector[columns.length];
-      // Runs begin with a block, so that each is sorted. Spans are sorted by their beginnings
-      // alone.
-      sortedCount = TermKind.of(wanted.index()) == null ? keys.length : 1;
       for (int i = 0; i < columns.length; i++) {
         columns[i] = reader.columnIndex(wanted.columns().get(i).columnId());
       }
     }
 
-    @Nullable WantedRows run() {
-      for (int page = 0; page * PAGE_BLOCKS_MAX < reader.blockCount(); page++) {
-        if (!inPage(page)) {
+    /** Null when there are more rows than a limit. */
+    @Nullable WantedRows in(int[] blocks, int limit) {
+      for (int block : blocks) {
+        for (int i = 0; i < columns.length; i++) {
+          keys[i] = reader.kept().lookUp(columns[i], block, decoders);
+        }
+        wanted.search(keys, reader.blockRows(block), sortedCount(wanted), stretches);
+        if (among == null && stretches.rowCount() > limit - count) {
           return null;
         }
+        if (stretches.size() > 0) {
+          take(block);
+        }
       }
-      return new WantedRows(found, count);
+      return values == null ? new WantedRows(found, count) : values.rowsOf(found);
     }
 
-    /** False when there are too many. */
-    private boolean inPage(int page) {
-      BlockPages pages = (id, block) -> reader.boundsOf(reader.columnIndex(id), block);
-      long[] candidates = wanted.candidates(pages, page, reader.blockCount(), sortedCount);
-      int left = 0;
-      for (long word : candidates) {
-        left += Long.bitCount(word);
+    private void take(int block) {
+      long[] ordinals = ordinals(block).values();
+      if (count + stretches.rowCount() > found.length) {
+        found = Arrays.copyOf(found, Math.max(2 * found.length, count + stretches.rowCount()));
       }
-      // A range, and each value of a list, wants its blocks whole, except two for each column.
-      List<Object> listed = wanted.ranges().getLast().anyOf();
-      long edges = 2L * keys.length * (listed == null ? 1 : listed.size());
-      if ((left - edges) * Batch.ROWS_MAX > limit - count) {
-        return false;
-      }
-      for (int word = 0; word < candidates.length; word++) {
-        for (long bits = candidates[word]; bits != 0; bits &= bits - 1) {
-          int entry = (word << 6) + Long.numberOfTrailingZeros(bits);
-          if (!inBlock(page * PAGE_BLOCKS_MAX + entry)) {
-            return false;
-          }
-        }
-      }
-      return true;
-    }
-
-    private boolean inBlock(int block) {
-      for (int i = 0; i < columns.length; i++) {
-        keys[i] = reader.kept().lookUp(columns[i], block, decoders);
-      }
-      LongVector ordinals = null;
-      KeyRanges.Stretch stretch = wanted.search(keys, reader.blockRows(block), sortedCount);
-      int first = stretch.from();
-      int end = stretch.to();
-      boolean areAllWanted =
-          first < end
-              && keys.length == 1
-              && wanted.ranges().getFirst().anyOf() == null
-              && wanted.wants(keys, first)
-              && wanted.wants(keys, end - 1);
-      if (among != null && areAllWanted) {
-        addAmong(among, ordinals(block).values(), first, end);
-        return true;
-      }
-      Vector[] taken = NO_VECTORS;
-      boolean isWanted = false;
-      for (int row = first; row < end; row++) {
-        isWanted = areAllWanted || (isWanted && repeats(row)) || wanted.wants(keys, row);
-        if (!isWanted) {
-          row = wanted.after(keys, stretch, row) - 1;
-          continue;
-        }
-        if (ordinals == null) {
-          ordinals = ordinals(block);
-          taken = values == null ? taken : taken(values.columns(), block);
-        }
-        if (count >= limit) {
-          return false;
-        }
-        add((int) ordinals.values()[row]);
-        if (values != null) {
-          values.add(taken, row, (int) ordinals.values()[row]);
+      for (int i = 0; i < stretches.size(); i++) {
+        if (among == null) {
+          add(ordinals, stretches.from(i), stretches.to(i));
+        } else {
+          addAmong(among, ordinals, stretches.from(i), stretches.to(i));
         }
       }
       if (values != null) {
-        values.endBlock();
+        values.add(taken(values.columns(), block), stretches);
       }
-      return true;
+    }
+
+    private void add(long[] ordinals, int first, int end) {
+      for (int row = first; row < end; row++) {
+        found[count++] = (int) ordinals[row];
+      }
     }
 
     /** The values of some columns in the block that is being searched. */
@@ -424,18 +414,6 @@ public final class SegmentIndex {
       return vectors;
     }
 
-    /** Whether a row has the keys of the row before, which spares it the search of a list. */
-    private boolean repeats(int row) {
-      for (Vector key : keys) {
-        if (key.isNull(row)
-            || key.isNull(row - 1)
-            || PlainOrder.compare(key, row, key, row - 1) != 0) {
-          return false;
-        }
-      }
-      return true;
-    }
-
     private LongVector ordinals(int block) {
       return (LongVector) reader.kept().lookUp(reader.columnIndex(ORDINAL), block, decoders);
     }
@@ -447,16 +425,9 @@ public final class SegmentIndex {
           i < rows.length && rows[i] <= ordinals[end - 1];
           i++) {
         if (Arrays.binarySearch(ordinals, first, end, rows[i]) >= 0) {
-          add(rows[i]);
+          found[count++] = rows[i];
         }
       }
-    }
-
-    private void add(int row) {
-      if (count == found.length) {
-        found = Arrays.copyOf(found, 2 * count);
-      }
-      found[count++] = row;
     }
   }
 }

@@ -17,19 +17,64 @@ public final class WantedRows {
   /** A search for more rows than these in each block costs as much as a scan. */
   public static final int SCATTERED_PER_BLOCK = 16;
 
+  /** Rows are sorted by a bitmap if it has at most so many bits for each of them. */
+  private static final int BITS_A_SORTED_ROW_MAX = 2_048;
+
   private final int[] rows;
   private int position;
 
   /**
    * Rows.
    *
-   * @param rows in any order, each once; the first {@code count}
+   * @param rows in any order, also repeated; the first {@code count}
    */
   public WantedRows(int[] rows, int count) {
-    this.rows = Arrays.copyOf(rows, count);
-    if (count > 1) {
-      Arrays.sort(this.rows);
+    int unsorted = 1;
+    while (unsorted < count && rows[unsorted - 1] < rows[unsorted]) {
+      unsorted++;
     }
+    this.rows = unsorted < count ? ascending(rows, count) : Arrays.copyOf(rows, count);
+  }
+
+  private static int[] ascending(int[] rows, int count) {
+    int least = Integer.MAX_VALUE;
+    int greatest = 0;
+    for (int i = 0; i < count; i++) {
+      least = Math.min(least, rows[i]);
+      greatest = Math.max(greatest, rows[i]);
+    }
+    int[] sorted = Arrays.copyOf(rows, count);
+    int distinct =
+        (greatest - least) / count <= BITS_A_SORTED_ROW_MAX
+            ? sortByBitmap(sorted, least, greatest)
+            : sortByComparing(sorted);
+    return distinct == count ? sorted : Arrays.copyOf(sorted, distinct);
+  }
+
+  /** Moves the different rows to the front in order, and returns their number. */
+  private static int sortByBitmap(int[] rows, int least, int greatest) {
+    var words = new long[(greatest - least) / Long.SIZE + 1];
+    for (int row : rows) {
+      words[(row - least) / Long.SIZE] |= 1L << (row - least);
+    }
+    int count = 0;
+    for (int word = 0; word < words.length; word++) {
+      for (long bits = words[word]; bits != 0; bits &= bits - 1) {
+        rows[count++] = least + word * Long.SIZE + Long.numberOfTrailingZeros(bits);
+      }
+    }
+    return count;
+  }
+
+  private static int sortByComparing(int[] rows) {
+    Arrays.sort(rows);
+    int count = 0;
+    for (int row : rows) {
+      if (count == 0 || rows[count - 1] != row) {
+        rows[count++] = row;
+      }
+    }
+    return count;
   }
 
   /** The same rows, for another thread to ask from the first on. */
@@ -61,12 +106,11 @@ public final class WantedRows {
     if (parts.size() == 1) {
       return parts.getFirst();
     }
-    int[] all = parts.stream().flatMapToInt(each -> Arrays.stream(each.rows)).sorted().toArray();
+    var all = new int[parts.stream().mapToInt(WantedRows::count).sum()];
     int count = 0;
-    for (int row : all) {
-      if (count == 0 || all[count - 1] != row) {
-        all[count++] = row;
-      }
+    for (WantedRows part : parts) {
+      System.arraycopy(part.rows, 0, all, count, part.rows.length);
+      count += part.rows.length;
     }
     return new WantedRows(all, count);
   }

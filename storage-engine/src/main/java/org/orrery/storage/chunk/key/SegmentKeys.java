@@ -278,7 +278,7 @@ final class SegmentKeys implements AutoCloseable {
           byKey.find(
               KeyRanges.ofKey(columnIds, Arrays.asList(columns), keys, row),
               Integer.MAX_VALUE,
-              null);
+              /* among= */ null);
     } catch (OrreryException e) {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;

@@ -170,7 +170,7 @@ public final class ChunkScan {
       ScanRequest request,
       StagedDeletes ownDeletes,
       WantedRows found,
-      RowLookup.@Nullable Answer known) {
+      SegmentLookup.@Nullable Answer known) {
     long readTimestamp = request.snapshot().readTimestamp();
     long first = RowIds.sealed(segment.file().container(), 0);
     WantedRows left = undeleted(found, segment.deletes(), readTimestamp, ownDeletes, first);
@@ -298,7 +298,7 @@ public final class ChunkScan {
       DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
       var source = new SegmentSource(segment, reader, readTimestamp, request, hidden, found);
       WantedRows many =
-          lookup != null && found == null ? lookup.inDecoded(segment.rows(), source) : null;
+          lookup != null && found == null ? lookup.inDecoded(source.unpruned()) : null;
       return lookup != null && many != null
           ? gathered(segment, reader, request, ownDeletes, many, lookup.answered())
           : source;

@@ -117,7 +117,7 @@ final class FirstRowsSource extends BlockSource {
             request.schema(),
             enough,
             listed(enough, segment.rows(), reader, request));
-    return source.blockCount() > 1 && source.blockCount() > unprunedCount(segment, reader, request)
+    return source.blockCount() > 1 && source.blockCount() > unprunedCount(segment, request)
         ? null
         : source;
   }
@@ -138,7 +138,7 @@ final class FirstRowsSource extends BlockSource {
     if (kept.firstRows().containsKey(byId)) {
       return false;
     }
-    int blockCount = unprunedCount(segment, reader, request);
+    int blockCount = unprunedCount(segment, request);
     if (blockCount == 0) {
       return true;
     }
@@ -155,10 +155,10 @@ final class FirstRowsSource extends BlockSource {
     return searched * turn / SEARCH_TURNS / SEARCH_COST_MIN;
   }
 
-  private static int unprunedCount(
-      SegmentView segment, SealedRows.Reader reader, ScanRequest request) {
-    // Not closed, since it shares its reader.
-    return new SegmentSource(segment, reader, Long.MAX_VALUE, request, null, null).unprunedCount();
+  private static int unprunedCount(SegmentView segment, ScanRequest request) {
+    return new UnprunedBlocks(
+            segment.rows(), request.schema(), request.ranges(), request.lookups().oneOf())
+        .count();
   }
 
   /** Whether a segment has the first rows of a request at hand, and they fit into one block. */
@@ -212,7 +212,8 @@ final class FirstRowsSource extends BlockSource {
         new SealedBlocks(
             segment.rows().rowCount(),
             new SegmentSource(segment, reader, timestamp, ofKeys, null, null));
-    if (!ranges.isEmpty() && blocks.source.unprunedCount() <= 1 + first.count() / Batch.ROWS_MAX) {
+    if (!ranges.isEmpty()
+        && blocks.source.unpruned().count() <= 1 + first.count() / Batch.ROWS_MAX) {
       return null;
     }
     FirstRows asked = first.ofKeys(ofKeys, wanted, blocks);
@@ -236,7 +237,7 @@ final class FirstRowsSource extends BlockSource {
       implements FirstRowsWithin.Blocks {
     @Override
     public boolean isUnpruned(int block) {
-      return source.isUnpruned(block);
+      return source.unpruned().has(block);
     }
 
     @Override

@@ -30,7 +30,7 @@ final class FoundRowsSource extends BlockSource {
   private final SegmentView segment;
   private final SealedRows.Reader reader;
   private final int[] rows;
-  private final RowLookup.@Nullable Answer known;
+  private final SegmentLookup.@Nullable Answer known;
 
   /** For each row, where the values from the index have it; empty without these. */
   private final int[] entries;
@@ -39,7 +39,7 @@ final class FoundRowsSource extends BlockSource {
       SegmentView segment,
       SealedRows.Reader reader,
       int[] rows,
-      RowLookup.@Nullable Answer known,
+      SegmentLookup.@Nullable Answer known,
       int[] entries) {
     super(rows.length, null, null);
     this.known = known;
@@ -59,7 +59,7 @@ final class FoundRowsSource extends BlockSource {
       SealedRows.Reader reader,
       long readTimestamp,
       WantedRows found,
-      RowLookup.@Nullable Answer known) {
+      SegmentLookup.@Nullable Answer known) {
     RowVersions versions = segment.versions();
     int[] rows = found.toArray();
     int count = 0;

@@ -8,28 +8,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.orrery.base.error.OrreryException;
-import org.orrery.base.error.SqlState;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
-import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
-import org.orrery.data.Vector;
-import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.TupleIds;
-import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.HotView;
-import org.orrery.storage.chunk.container.KeyBits;
-import org.orrery.storage.chunk.container.KeySieve;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SegmentIndexes;
-import org.orrery.storage.chunk.index.EntryValues;
 import org.orrery.storage.chunk.index.KeyRanges;
-import org.orrery.storage.chunk.index.SegmentIndex;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.Translation;
@@ -45,36 +35,10 @@ import org.roaringbitmap.RoaringBitmap;
  * wanted is decided where it is read. One use, one thread.
  */
 public final class RowLookup {
-  private static final int LISTED_SERIES_MIN = 16;
+  private static final int HOT_BLOCKS_MIN = 2;
 
-  private static final int BLOCKS_MIN = 2;
-
-  /**
-   * Rows of a plain table's segment from which on single values and lists are looked up. The blocks
-   * of a look-up stay decoded, while a scan of a table of devices unpacks all their names each
-   * time. Small chunks are too many for that.
-   */
-  private static final int PLAIN_ROWS_MIN = 128;
-
-  /** Candidates for each block of a segment above which it is scanned. */
-  private static final int PER_BLOCK = 2;
-
-  /** The limit for single values and lists, whose rows statistics of blocks seldom find. */
-  private static final int PER_BLOCK_OF_VALUES = 12;
-
-  /**
-   * The limit where the index has all columns, so that no block is decoded, and all rows are read.
-   */
-  private static final int PER_BLOCK_OF_ENTRIES = 24;
-
-  /** The limit for a plain table's list of strings or UUIDs, where a scan would hash each row. */
-  private static final int PER_BLOCK_OF_STRINGS = 64;
-
-  /** The figure for a hot table, of which only the candidates are read. */
+  /** Candidates for each block of a hot table above which it is scanned. */
   private static final int PER_HOT_BLOCK = 128;
-
-  /** So many entries of an index are found in the time of copying one row. */
-  private static final int FINDINGS_A_COPY = 4;
 
   /** So many hot rows are tested in the time of searching for one value of a list. */
   private static final int HOT_ROWS_A_SEARCH = 32;
@@ -87,9 +51,6 @@ public final class RowLookup {
 
   /** Blocks from which on a segment is worth an index that only queries of one key ask for. */
   private static final int KEY_BLOCKS_MIN = 32;
-
-  /** So many candidates are read in the time of one search for a combination of listed values. */
-  private static final int ROWS_A_COMBINATION = 64;
 
   /** With fewer candidates for each branch of an OR, the branches are not looked up. */
   private static final int ROWS_A_BRANCH = 16;
@@ -107,7 +68,6 @@ public final class RowLookup {
 
   private final List<TermLookup> terms;
   private @Nullable List<Object> rowIds;
-  private final boolean isPlain;
 
   /** The segments into which rows with wanted tids may have moved; null unless that is known. */
   private @Nullable Set<Integer> heirs;
@@ -115,21 +75,11 @@ public final class RowLookup {
   /** Whether the chunk has several segments, of which at most one has a wanted key. */
   private boolean hasRivals;
 
-  private @Nullable Answer answered;
-
-  /** Whether an index of the last segment had too many rows. */
-  private boolean isCrowded;
+  /** The look-up in the last segment, unless no index was asked there. */
+  private @Nullable SegmentLookup last;
 
   private boolean hasMissed;
   private boolean hasMissedKey;
-
-  /**
-   * What is known of all candidates of a segment without reading it.
-   *
-   * @param ranges they are in these
-   * @param values null if the index gave none
-   */
-  record Answer(KeyRanges ranges, @Nullable EntryValues values) {}
 
   private RowLookup(
       List<KeyRanges> keys,
@@ -140,7 +90,6 @@ public final class RowLookup {
     this.request = request;
     this.unindexed = unindexed;
     this.rowIds = request.lookups().rowIds();
-    this.isPlain = request.schema().partitioning() == null;
     this.keys = keys;
     this.oneOf = oneOf;
     this.terms = terms;
@@ -209,117 +158,54 @@ public final class RowLookup {
         && !heirs.contains(RowIds.container(firstRowId));
   }
 
-  private static int placeOf(List<Object> ascending, Object value) {
+  /** How many of some values are less than another. */
+  static int placeOf(List<Object> ascending, Object value) {
     int place = Collections.binarySearch(ascending, value, PlainOrder::compare);
     return place < 0 ? -place - 1 : place;
   }
 
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, long firstRowId) {
-    answered = null;
-    isCrowded = false;
+    last = null;
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
     if (lacksTids(firstRowId, rows.rowCount())) {
       return new WantedRows(new int[0], 0);
     }
-    WantedRows points =
-        areBranchesPoints() ? inOneOf(oneOf, each -> in(rows, reader, each, true, null)) : null;
-    if (points != null) {
-      return points;
-    }
-    Function<KeyRanges, @Nullable WantedRows> ofValue =
-        each -> in(rows, reader, each, each.isOfValues(), null);
-    // A series has many rows in a chunk, so a few series are looked up with their times at once.
-    boolean areValuesFirst =
-        !isPlain
-            && !keys.isEmpty()
-            && keys.getFirst().ranges().getLast().anyOf() != null
-            && !isSorted(rows, keys.getFirst());
-    WantedRows found =
-        areValuesFirst ? byValues(null, LISTED_SERIES_MIN * ROWS_A_COMBINATION, ofValue) : null;
-    if (found != null && terms.isEmpty() && oneOf.isEmpty()) {
-      return found;
-    }
-    for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
-      KeyRanges key = keys.get(i);
-      // Values serve only where one search finds all candidates.
-      EntryValues values =
-          answered == null && !isSorted(rows, key) ? EntryValues.of(request, key) : null;
-      WantedRows ofKey = in(rows, reader, key, key.isOfValues(), values);
-      answered = answered == null && ofKey != null ? new Answer(key, values) : answered;
-      found = WantedRows.both(found, ofKey);
-    }
+    var segment = new SegmentLookup(request, rows, reader, hasRivals);
+    last = segment;
+    WantedRows points = areBranchesPoints() ? inOneOf(oneOf, segment::inScattered) : null;
+    WantedRows found = points != null ? points : in(rows, segment);
+    hasMissed |= segment.hasMissed();
+    return found;
+  }
+
+  private @Nullable WantedRows in(SealedRows rows, SegmentLookup segment) {
+    WantedRows found = segment.inAll(keys);
     if (areBranchesWorth(found)) {
-      found = WantedRows.both(found, inOneOf(oneOf, each -> in(rows, reader, each, true, null)));
-    }
-    if (isPlain && (found == null || !found.areFew())) {
-      found = byValues(found, rows.rowCount(), ofValue);
+      found = WantedRows.both(found, inOneOf(oneOf, segment::inScattered));
     }
     if (unindexed != null && (found == null || !found.areFew())) {
-      found = WantedRows.both(found, byKey(rows, reader, unindexed));
+      found = WantedRows.both(found, byKey(rows, segment, unindexed));
     }
     for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
         break;
       }
-      SegmentIndex index = rows.indexes().by(each.index());
-      hasMissed |= index == null && SegmentIndexes.isOf(rows, each.index());
-      found = WantedRows.both(found, index == null ? null : in(rows, index, each));
+      found = WantedRows.both(found, segment.in(each));
     }
-    return found;
+    return found == null ? null : segment.unpruned(found);
   }
 
-  /**
-   * Candidates of a segment for which {@link #in} has found too many; null if a scan is still
-   * better. Copying some dozens of rows from each block pays as long as the blocks stay decoded.
-   */
-  @Nullable WantedRows inDecoded(SealedRows rows, SegmentSource whole) {
-    int perBlock = isCrowded ? whole.reader().copiedPerBlock(ChunkCursor.columnsOf(request)) : 0;
-    int blocks = perBlock == 0 ? 0 : whole.unprunedCount();
-    long most = (long) perBlock * blocks;
-    int firstRows = request.lookups().firstRows();
-    if (firstRows < Batch.ROWS_MAX) {
-      // The more rows there are, the fewer blocks a scan reads for the first ones.
-      most = Math.min(most, (long) Math.sqrt((double) most * firstRows * FINDINGS_A_COPY));
-    }
-    int limit = (int) most;
-    WantedRows found = null;
-    for (int i = 0; i < keys.size() && found == null; i++) {
-      KeyRanges key = keys.get(i);
-      if (!isSorted(rows, key) && limit > limit(rows, key, key.isOfValues())) {
-        EntryValues values = EntryValues.of(request, key);
-        found = inIndex(rows, key, limit, values);
-        answered = found == null ? null : new Answer(key, values);
-      }
-    }
-    if (found == null && !oneOf.isEmpty() && limit > PER_BLOCK_OF_VALUES * whole.blockCount()) {
-      found = inBranches(rows, limit);
-    }
-    return found == null || blocks == whole.blockCount()
-        ? found
-        : found.where(row -> whole.isUnpruned(row / Batch.ROWS_MAX));
-  }
-
-  /** The rows of all branches of an OR; null if they are more than a limit, or one has no file. */
-  private @Nullable WantedRows inBranches(SealedRows rows, int limit) {
-    var all = new ArrayList<WantedRows>(oneOf.size());
-    int left = limit;
-    for (KeyRanges each : oneOf) {
-      WantedRows found = isSorted(rows, each) ? null : inIndex(rows, each, left, null);
-      if (found == null) {
-        return null;
-      }
-      all.add(found);
-      left -= found.count();
-    }
-    return WantedRows.any(all);
+  /** See {@link SegmentLookup#inDecoded}; for the last segment. */
+  @Nullable WantedRows inDecoded(UnprunedBlocks blocks) {
+    return last == null ? null : last.inDecoded(keys, oneOf, blocks);
   }
 
   /** About the candidates of the last segment; null when nothing is known. */
-  @Nullable Answer answered() {
-    return answered;
+  SegmentLookup.@Nullable Answer answered() {
+    return last == null ? null : last.answered();
   }
 
   /**
@@ -343,35 +229,15 @@ public final class RowLookup {
         && (found == null || (!found.areFew() && found.count() > oneOf.size() * ROWS_A_BRANCH));
   }
 
-  private @Nullable WantedRows byKey(SealedRows rows, SealedRows.Reader reader, KeyRanges key) {
+  private @Nullable WantedRows byKey(SealedRows rows, SegmentLookup segment, KeyRanges key) {
     if (!SegmentIndexes.isScattered(rows, key.index())) {
       return null;
     }
     if (rows.indexes().by(key.index()) != null) {
-      return in(rows, reader, key, true, null);
+      return segment.inScattered(key);
     }
     hasMissedKey |= blocks(rows.rowCount()) >= KEY_BLOCKS_MIN;
     return null;
-  }
-
-  private static @Nullable WantedRows in(SealedRows rows, SegmentIndex index, TermLookup terms) {
-    try {
-      return terms.in(index, rows.rowCount());
-    } catch (OrreryException e) {
-      if (e.state() != SqlState.DATA_CORRUPTED) {
-        throw e;
-      }
-      rows.indexes().damaged(terms.index(), index, e);
-      return null;
-    }
-  }
-
-  /** Narrows many candidates by the columns of an index that come behind a list of values. */
-  private @Nullable WantedRows byValues(
-      @Nullable WantedRows found, int rowCount, Function<KeyRanges, @Nullable WantedRows> lookup) {
-    int searchesMax = (found == null ? rowCount : found.count()) / ROWS_A_COMBINATION;
-    List<KeyRanges> combinations = KeyRanges.ofCombinations(request, searchesMax);
-    return combinations.isEmpty() ? found : WantedRows.both(found, inOneOf(combinations, lookup));
   }
 
   private static @Nullable WantedRows inOneOf(
@@ -387,171 +253,18 @@ public final class RowLookup {
     return WantedRows.any(all);
   }
 
-  /**
-   * Candidates.
-   *
-   * @param areScattered statistics of blocks will seldom find the rows
-   * @param values takes the values of an index's entries; null if none are wanted
-   */
-  private @Nullable WantedRows in(
-      SealedRows rows,
-      SealedRows.Reader reader,
-      KeyRanges wanted,
-      boolean areScattered,
-      @Nullable EntryValues values) {
-    ColumnSchema first = wanted.columns().getFirst();
-    if (!rows.hasColumn(first.columnId())) {
-      Vector missing = Vector.of(first.kind(), first.missingValue());
-      return wanted.pruners().getFirst().wants(missing, 0) ? null : new WantedRows(new int[0], 0);
-    }
-    KeySieve sieve = sieve(rows, wanted);
-    KeyBits bits = sieve == null ? null : sieve.bits();
-    KeyRanges passing = bits == null ? wanted : sifted(wanted, bits);
-    WantedRows found =
-        passing == null
-            ? new WantedRows(new int[0], 0)
-            : search(rows, reader, passing, areScattered, values);
-    if (sieve != null && bits == null && found != null) {
-      sieve.missed(
-          countWithinBounds(wanted, reader) - found.count(), isOfUniqueKey(wanted), reader);
-    }
-    return found;
-  }
-
-  /**
-   * The sieve of a key that most segments lack: a unique one, or an identifier among many chunks.
-   */
-  private @Nullable KeySieve sieve(SealedRows rows, KeyRanges wanted) {
-    boolean isRare =
-        (hasRivals && isOfUniqueKey(wanted))
-            || (!isPlain && wanted.columns().size() == 1 && isOfIdentifiers(rows, wanted));
-    return isRare
-        ? KeySieve.of(rows, wanted.index().subList(0, wanted.columns().size()), wanted.columns())
-        : null;
-  }
-
-  /** Whether an index is asked for values of a column that has no part in the order of the rows. */
-  private static boolean isOfIdentifiers(SealedRows rows, KeyRanges wanted) {
-    return (wanted.columns().size() > 1 || wanted.isOfValues())
-        && wanted.ranges().getFirst().low() != null
-        && !rows.meta().isSortedBy(wanted.index().getFirst());
-  }
-
   /** For how many identifiers, such as traces or orders, a scan of first rows asks an index. */
   int identifierCount(SealedRows rows) {
     if (request.firstOf() == null) {
       return 0;
     }
     for (KeyRanges each : keys) {
-      if (isOfIdentifiers(rows, each)) {
+      if (KeySifting.isOfIdentifiers(rows, each)) {
         List<Object> listed = each.ranges().getFirst().anyOf();
         return listed == null ? 1 : listed.size();
       }
     }
     return 0;
-  }
-
-  private boolean isOfUniqueKey(KeyRanges wanted) {
-    return wanted.isOfValues()
-        && wanted.columns().size() == wanted.index().size()
-        && Each.any(request.schema().uniqueKeys(), key -> key.columnIds().equals(wanted.index()));
-  }
-
-  /** The wanted keys that pass a filter; null for none. */
-  private static @Nullable KeyRanges sifted(KeyRanges wanted, KeyBits bits) {
-    long hash = 0;
-    for (int i = 0; i < wanted.ranges().size() - 1; i++) {
-      hash = KeyBits.hash(hash, wanted.ranges().get(i).low());
-    }
-    long before = hash;
-    ScanRequest.ColumnRange last = wanted.ranges().getLast();
-    if (last.anyOf() == null) {
-      return bits.mayHave(KeyBits.hash(before, last.low())) ? wanted : null;
-    }
-    List<Object> passing =
-        Each.kept(last.anyOf(), value -> bits.mayHave(KeyBits.hash(before, value)));
-    return passing.isEmpty() ? null : wanted.withLast(passing);
-  }
-
-  /**
-   * How many of the wanted keys lie between a segment's extremes, so that a block is read for them.
-   */
-  private static int countWithinBounds(KeyRanges wanted, SealedRows.Reader reader) {
-    int count = 1;
-    for (int i = 0; i < wanted.ranges().size(); i++) {
-      ScanRequest.ColumnRange range = wanted.ranges().get(i);
-      List<Object> values =
-          range.anyOf() != null
-              ? range.anyOf()
-              : range.low() == null ? List.of() : List.of(range.low());
-      count *=
-          reader.summary(wanted.columns().get(i).columnId())
-                      instanceof ScanCursor.BlockStatistics(int _, var min, var max)
-                  && min != null
-                  && max != null
-              ? placeOf(values, max) - placeOf(values, min)
-              : values.size();
-    }
-    return count;
-  }
-
-  private @Nullable WantedRows search(
-      SealedRows rows,
-      SealedRows.Reader reader,
-      KeyRanges wanted,
-      boolean areScattered,
-      @Nullable EntryValues values) {
-    if (isSorted(rows, wanted)) {
-      List<Object> listed = wanted.ranges().getLast().anyOf();
-      boolean isWithinKey = wanted.columns().size() > 1;
-      // A hypertable mostly has many rows for each series. For a long list it is worth finding out.
-      boolean isLong = listed != null && listed.size() >= LISTED_SERIES_MIN;
-      return (isPlain ? areScattered || isWithinKey : wanted.isOneKey() || isLong)
-          ? SortedLookup.find(rows, reader, wanted, listed == null ? 1 : listed.size())
-          : null;
-    }
-    int rowCount = rows.rowCount();
-    boolean isSmall =
-        (isPlain && wanted.isOfValues())
-            ? rowCount < PLAIN_ROWS_MIN
-            : blocks(rowCount) < BLOCKS_MIN;
-    return isSmall ? null : inIndex(rows, wanted, limit(rows, wanted, areScattered), values);
-  }
-
-  private @Nullable WantedRows inIndex(
-      SealedRows rows, KeyRanges wanted, int limit, @Nullable EntryValues values) {
-    SegmentIndex index = rows.indexes().by(wanted.index());
-    if (index == null) {
-      hasMissed |= wanted.index().stream().allMatch(rows::hasColumn);
-      return null;
-    }
-    try {
-      WantedRows found = index.find(wanted, limit, values);
-      isCrowded |= found == null;
-      return found;
-    } catch (OrreryException e) {
-      if (e.state() != SqlState.DATA_CORRUPTED) {
-        throw e;
-      }
-      rows.indexes().damaged(wanted.index(), index, e);
-      return null;
-    }
-  }
-
-  private int limit(SealedRows rows, KeyRanges wanted, boolean areScattered) {
-    return perBlock(wanted, areScattered) * blocks(rows.rowCount());
-  }
-
-  private int perBlock(KeyRanges wanted, boolean areScattered) {
-    if (isPlain
-        && wanted.ranges().getLast().anyOf() != null
-        && wanted.columns().getLast().kind() == PhysicalKind.BYTES) {
-      return PER_BLOCK_OF_STRINGS;
-    }
-    if (request.lookups().firstRows() == Batch.ROWS_MAX && EntryValues.areAll(request, wanted)) {
-      return PER_BLOCK_OF_ENTRIES;
-    }
-    return areScattered ? PER_BLOCK_OF_VALUES : PER_BLOCK;
   }
 
   /** Whether a segment that should have the index has it not. */
@@ -562,18 +275,6 @@ public final class RowLookup {
   /** Whether a segment needs the index of a unique key that the schema gives none. */
   public boolean hasMissedKey() {
     return hasMissedKey;
-  }
-
-  /** Whether statistics tell the blocks as well. */
-  private static boolean isSorted(SealedRows rows, KeyRanges wanted) {
-    var order = rows.meta().sortColumns();
-    int count = wanted.columns().size();
-    for (int i = 0; i < count; i++) {
-      if (i == order.size() || order.get(i).columnId() != wanted.index().get(i)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Candidates among committed rows, for a snapshot; null for all rows. */
@@ -614,13 +315,11 @@ public final class RowLookup {
     int rowCount = hot.rowCount;
     WantedRows found = null;
     for (int i = 0; i < keys.size() && (found == null || !found.areFew()); i++) {
-      found = WantedRows.both(found, in(hot, keys.get(i)));
+      long most = found == null ? rowCount : (long) found.count() * SegmentLookup.ENTRIES_A_ROW;
+      found = WantedRows.both(found, in(hot, keys.get(i), most));
     }
     if (areBranchesWorth(found)) {
-      found = WantedRows.both(found, inOneOf(oneOf, each -> in(hot, each)));
-    }
-    if (isPlain && (found == null || !found.areFew())) {
-      found = byValues(found, rowCount, each -> in(hot, each));
+      found = WantedRows.both(found, inOneOf(oneOf, each -> in(hot, each, rowCount)));
     }
     for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
       if (found != null && found.areFew()) {
@@ -634,14 +333,15 @@ public final class RowLookup {
     return found;
   }
 
-  private static @Nullable WantedRows in(Hot hot, KeyRanges wanted) {
+  /** Null if the candidates are more than a scan is worth, or than {@code most}. */
+  private static @Nullable WantedRows in(Hot hot, KeyRanges wanted, long most) {
     HotRows rows = hot.rows;
     int rowCount = hot.rowCount;
-    if (wanted.isOneKey() ? rowCount <= WantedRows.FEW : blocks(rowCount) < BLOCKS_MIN) {
+    if (wanted.isOneKey() ? rowCount <= WantedRows.FEW : blocks(rowCount) < HOT_BLOCKS_MIN) {
       return null;
     }
-    List<Object> listed = wanted.ranges().getLast().anyOf();
-    if (listed != null && listed.size() > rowCount / HOT_ROWS_A_SEARCH) {
+    int searches = wanted.leading().searchCount();
+    if (searches > 1 && searches > Math.min(most, rowCount) / HOT_ROWS_A_SEARCH) {
       return null;
     }
     for (int columnId : wanted.index()) {
@@ -652,7 +352,11 @@ public final class RowLookup {
     return HotIndexes.of(rows)
         .by(wanted.index())
         .seenBy(rowCount, hot.deletes, hot.readTimestamp)
-        .find(wanted, rowCount, hot.deletes, PER_HOT_BLOCK * blocks(rowCount));
+        .find(
+            wanted,
+            rowCount,
+            hot.deletes,
+            (int) Math.min(most, (long) PER_HOT_BLOCK * blocks(rowCount)));
   }
 
   private static int blocks(int rowCount) {

@@ -172,7 +172,7 @@ final class TermLookup {
         ranges.stream().map(range -> BlockPruner.of(range, TermIndexWriter.FIRST.kind())).toList();
     boolean isOneTerm = wanted.firstLow() == wanted.firstHigh();
     WantedRows rows =
-        entries.findAmong(
+        entries.find(
             new KeyRanges(index, columns, ranges, pruners),
             limit,
             among != null && isOneTerm ? among.toArray() : null);

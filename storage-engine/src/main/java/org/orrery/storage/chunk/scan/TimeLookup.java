@@ -71,7 +71,7 @@ final class TimeLookup {
     return source.isWhole()
             && source.blockCount() >= BLOCKS_MIN
             && source instanceof SegmentSource segment
-            && segment.mayReadSeries(BLOCKS_MIN)
+            && segment.unpruned().mayReadSeries(BLOCKS_MIN)
         ? segment.reader().times()
         : null;
   }
@@ -108,13 +108,13 @@ final class TimeLookup {
     if (times == null || expected == 0 || expected > ROWS_A_BLOCK_MAX * source.blockCount()) {
       return null;
     }
-    int blocks = source.unprunedCount();
+    int blocks = source.unpruned().count();
     if (blocks < BLOCKS_MIN || expected > ROWS_A_BLOCK_MAX * blocks) {
       return null;
     }
     WantedRows found = times.find(lows, highs, ROWS_A_BLOCK_MAX * blocks, source.reader());
     if (found != null && !found.areFew()) {
-      found = found.where(row -> source.isUnpruned(row / Batch.ROWS_MAX));
+      found = source.unpruned().among(found);
     }
     // Rows of far fewer blocks are worth it even if each block is decoded anew.
     return found != null

@@ -4,7 +4,8 @@
  * <ul>
  *   <li>{@code ChunkScan} opens a {@code ChunkCursor} over one {@code BlockSource} for each
  *       container.
- *   <li>{@code RowLookup} asks indexes which rows a scan wants.
+ *   <li>{@code RowLookup} asks indexes which rows a scan wants; {@code SegmentLookup} chooses among
+ *       those of one segment.
  *   <li>{@code OrderedCursor} merges sorted runs in the order of an index.
  *   <li>{@code RowFetch} reads rows by their ids.
  * </ul>

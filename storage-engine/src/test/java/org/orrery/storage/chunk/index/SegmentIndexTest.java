@@ -142,11 +142,11 @@ class SegmentIndexTest {
   void aWiderRangeIsScannedWhereStatisticsLeaveFewBlocks() {
     fill();
     shard.seal(10);
-    var ranges = List.of(new ColumnRange(2, 0.0, 199.0), new ColumnRange(0, 0L, 900L));
+    var firstTag = new ColumnRange(1, null, Tables.utf8("tag0"));
+    var ranges = List.of(new ColumnRange(2, 0.0, 199.0), firstTag);
     var request = new ScanRequest(Tables.CPU, new int[] {0, 2, 1}, NOW, ranges, null);
 
-    assertThat(valuesByTime(request.takingAtLeast(Batch.ROWS_MAX)).size())
-        .isBetween(Batch.ROWS_MAX, 2 * Batch.ROWS_MAX);
+    assertThat(valuesByTime(request.takingAtLeast(Batch.ROWS_MAX))).hasSize(3 * Batch.ROWS_MAX);
   }
 
   private Map<Object, Object> valuesByTime(ScanRequest request) {
