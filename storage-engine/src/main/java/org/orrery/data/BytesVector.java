@@ -552,6 +552,14 @@ public final class BytesVector extends Vector {
   }
 
   @Override
+  public long touch(int row) {
+    // Another thread may be unpacking values, and a NULL has any offset.
+    byte[] bytes = data;
+    int offset = offsets[row];
+    return lengths[row] + (offset >= 0 && offset < bytes.length ? bytes[offset] : 0L);
+  }
+
+  @Override
   public @Nullable Object get(int row) {
     return isNull(row) ? null : getBytes(row);
   }

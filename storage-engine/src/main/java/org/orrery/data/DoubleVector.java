@@ -329,6 +329,11 @@ public final class DoubleVector extends Vector {
   }
 
   @Override
+  public long touch(int row) {
+    return Double.doubleToRawLongBits(values[row]);
+  }
+
+  @Override
   public @Nullable Object get(int row) {
     return isNull(row) ? null : (Double) getDouble(row);
   }

@@ -98,6 +98,11 @@ public final class IntervalVector extends Vector {
   }
 
   @Override
+  public long touch(int row) {
+    return micros[row] ^ months[row] ^ days[row];
+  }
+
+  @Override
   public @Nullable Object get(int row) {
     return isNull(row) ? null : getInterval(row);
   }

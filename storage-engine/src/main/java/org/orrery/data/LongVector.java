@@ -54,6 +54,11 @@ public final class LongVector extends Vector {
   }
 
   @Override
+  public long touch(int row) {
+    return values[row];
+  }
+
+  @Override
   public @Nullable Object get(int row) {
     return isNull(row) ? null : (Long) values[row];
   }

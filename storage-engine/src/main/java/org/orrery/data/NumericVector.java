@@ -155,6 +155,11 @@ public final class NumericVector extends Vector {
   }
 
   @Override
+  public long touch(int row) {
+    return mantissas[row] ^ scales[row];
+  }
+
+  @Override
   public @Nullable Object get(int row) {
     return isNull(row) ? null : getNumeric(row);
   }

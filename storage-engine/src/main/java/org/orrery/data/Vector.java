@@ -190,6 +190,9 @@ public abstract sealed class Vector
    */
   public abstract void copyFrom(Vector source, int sourceRow, int targetRow);
 
+  /** Loads a row's value into the processor's cache, NULL or not. The result means nothing. */
+  public abstract long touch(int row);
+
   /**
    * The value as an object, or null: {@link Long}, {@link Double}, {@code byte[]} (a copy), {@link
    * Numeric}, {@link Interval} by {@link #kind()}. Not for hot paths.

@@ -35,6 +35,9 @@ public final class KeptBlocks {
 
   private static final int SCANS_BEFORE_DECODING = 2;
 
+  /** The values of so many rows stay in the processor's first cache until they are copied. */
+  private static final int FETCHED_TOGETHER = 64;
+
   private static final byte UNSCANNED = 0;
   private static final byte SCANNED = 1;
 
@@ -165,54 +168,83 @@ public final class KeptBlocks {
   }
 
   /**
-   * Copies few rows of a block to the rows {@code places[from]}, {@code places[from + 1]}, and so
-   * on of a vector.
+   * Copies few rows of each of some blocks.
    *
    * @param later null if no long string may stay unread
-   * @throws OrreryException {@code XX001} when the block is damaged
+   * @throws OrreryException {@code XX001} when a block is damaged
    */
   public void copy(
       int column,
-      int block,
-      RowSelection rows,
+      CopiedRows rows,
       @Nullable LaterReads later,
       Vector target,
-      int[] places,
-      int from,
       DecoderPool decoders) {
-    long number = numberOf(column, block);
-    Vector values = decoded.get(number);
-    if (values != null) {
-      copy(values, rows, target, places, from);
-      return;
+    var blocks = new @Nullable Vector[Math.min(rows.count(), FETCHED_TOGETHER)];
+    for (int from = 0; from < rows.count(); ) {
+      int first = from;
+      int end = Math.min(rows.count(), from + blocks.length);
+      fetch(numberOf(column, 0), rows, first, end, blocks);
+      while (from < end) {
+        Vector values = blocks[from - first];
+        if (values != null) {
+          target.copyFrom(values, rows.position(from), rows.places()[from]);
+          from++;
+        } else {
+          from = copyUndecoded(column, rows, from, later, target, decoders);
+        }
+      }
     }
-    if (!(target instanceof BytesVector)) {
-      copyAnew(column, block, rows, null, target, places, from, decoders);
-      return;
+  }
+
+  /**
+   * Finds the decoded block of each row, and has the processor load the row's value. Each value is
+   * three or four misses of the cache away. In such short loops the misses of many rows overlap.
+   */
+  private void fetch(
+      long firstNumber, CopiedRows rows, int from, int to, @Nullable Vector[] blocks) {
+    for (int i = from; i < to; i++) {
+      blocks[i - from] = decoded.get(firstNumber + rows.block(i));
     }
-    var missing = new int[rows.count()];
-    var missingPlaces = new int[rows.count()];
+    long sum = 0;
+    for (int i = from; i < to; i++) {
+      Vector values = blocks[i - from];
+      sum += values == null ? 0 : values.touch(rows.position(i));
+    }
+    if (sum == Long.MIN_VALUE) {
+      // The compiler would drop loads that nothing depends on.
+      Thread.onSpinWait();
+    }
+  }
+
+  /** Copies the rows of one block that is not decoded; returns the index of the next row. */
+  private int copyUndecoded(
+      int column,
+      CopiedRows rows,
+      int from,
+      @Nullable LaterReads later,
+      Vector target,
+      DecoderPool decoders) {
+    int block = rows.block(from);
+    int end = rows.endOfBlock(from);
+    var missing = new int[end - from];
+    var places = new int[end - from];
     int count = 0;
-    for (int i = 0; i < rows.count(); i++) {
-      Vector one = decoded.get(number, rows.positions()[i]);
+    for (int i = from; i < end; i++) {
+      Vector one =
+          target instanceof BytesVector
+              ? decoded.get(numberOf(column, block), rows.position(i))
+              : null;
       if (one != null) {
-        target.copyFrom(one, 0, places[from + i]);
+        target.copyFrom(one, 0, rows.places()[i]);
       } else {
-        missing[count] = rows.positions()[i];
-        missingPlaces[count++] = places[from + i];
+        missing[count] = rows.position(i);
+        places[count++] = rows.places()[i];
       }
     }
     if (count > 0) {
-      copyAnew(
-          column,
-          block,
-          new RowSelection(missing, count),
-          later,
-          target,
-          missingPlaces,
-          0,
-          decoders);
+      copyAnew(column, block, new RowSelection(missing, count), later, target, places, decoders);
     }
+    return end;
   }
 
   private void copyAnew(
@@ -222,7 +254,6 @@ public final class KeptBlocks {
       @Nullable LaterReads later,
       Vector target,
       int[] places,
-      int from,
       DecoderPool decoders) {
     if (decoders.decoded().takesNext()) {
       Vector values = decodeAnew(column, block, rows, later, decoders, true);
@@ -230,24 +261,19 @@ public final class KeptBlocks {
       if (values instanceof BytesVector strings && decoded.get(number) == null) {
         decoded.offer(decoders.decoded(), number, strings, rows);
       }
-      copy(values, rows, target, places, from);
+      for (int i = 0; i < rows.count(); i++) {
+        target.copyFrom(values, rows.positions()[i], places[i]);
+      }
       return;
     }
     BlockDecoder decoder = decoders.take();
     Vector scratch = decoder.scratch(segment.columns().get(column).kind());
     boolean areFirst = segment.pick(column, block, rows, later, scratch, decoder);
     for (int i = 0; i < rows.count(); i++) {
-      target.copyFrom(scratch, areFirst ? i : rows.positions()[i], places[from + i]);
+      target.copyFrom(scratch, areFirst ? i : rows.positions()[i], places[i]);
     }
     scratch.clear();
     decoders.giveBack(decoder);
-  }
-
-  private static void copy(
-      Vector values, RowSelection rows, Vector target, int[] places, int from) {
-    for (int i = 0; i < rows.count(); i++) {
-      target.copyFrom(values, rows.positions()[i], places[from + i]);
-    }
   }
 
   private Vector decodeAnew(

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,25 +95,18 @@ class LookedUpStringsTest {
     var decoders = new DecoderPool(new DecodedBlocks(roomBytes));
     try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
       for (int round = 0; round < 3000; round++) {
-        int block = random.nextInt(ROWS / BLOCK_ROWS);
+        // Now and then more rows than are fetched together.
+        int count = round % 100 == 0 ? 150 : 1 + random.nextInt(3);
+        int first = random.nextInt(ROWS - 2 * BLOCK_ROWS);
         int[] rows =
-            random.ints(1 + random.nextInt(3), 0, BLOCK_ROWS).distinct().sorted().toArray();
-        var found = new BytesVector(3);
+            random.ints(count, first, first + 2 * BLOCK_ROWS).distinct().sorted().toArray();
+        var found = new BytesVector(count);
+        var wanted = new CopiedRows(rows, IntStream.range(0, count).toArray(), rows.length);
 
-        reader
-            .kept()
-            .copy(
-                OTHER,
-                block,
-                new RowSelection(rows, rows.length),
-                null,
-                found,
-                new int[] {0, 1, 2},
-                0,
-                decoders);
+        reader.kept().copy(OTHER, wanted, null, found, decoders);
 
         for (int i = 0; i < rows.length; i++) {
-          int row = block * BLOCK_ROWS + rows[i];
+          int row = rows[i];
           assertThat(found.isNull(i)).isEqualTo(values.isNull(row));
           if (!values.isNull(row)) {
             assertThat(found.getString(i)).isEqualTo(values.getString(row));
@@ -170,8 +164,8 @@ class LookedUpStringsTest {
   void aBlockThatFitsIsKeptWholeWhileThereIsRoom() {
     var decoders = new DecoderPool(new DecodedBlocks(1 << 20));
     try (SegmentReader reader = segment(/* isLookedUp= */ true)) {
-      var wanted = new RowSelection(new int[] {500}, 1);
-      reader.kept().copy(OTHER, 3, wanted, null, new BytesVector(1), new int[1], 0, decoders);
+      var wanted = new CopiedRows(new int[] {3 * BLOCK_ROWS + 500}, new int[1], 1);
+      reader.kept().copy(OTHER, wanted, null, new BytesVector(1), decoders);
       var withoutRoom = new DecoderPool(new DecodedBlocks(0));
 
       assertThat(reader.kept().lookUp(OTHER, 3, withoutRoom))

@@ -157,8 +157,8 @@ class SegmentTest {
         int row = random.nextInt(count);
         int column = random.nextInt(COLUMNS.size());
         Vector target = Vector.allocate(COLUMNS.get(column).kind(), 2);
-        var wanted = new RowSelection(new int[] {row % 1024}, 1);
-        reader.kept().copy(column, row / 1024, wanted, null, target, new int[] {0, 1}, 1, decoders);
+        var wanted = new CopiedRows(new int[] {row}, new int[] {1}, 1);
+        reader.kept().copy(column, wanted, null, target, decoders);
         assertThat(target.get(1)).isEqualTo(vectors[column].get(row));
       }
     }
@@ -591,8 +591,8 @@ class SegmentTest {
       Consumer<int[]> lookUp =
           rows -> {
             var found = new BytesVector(4);
-            var wanted = new RowSelection(rows, rows.length);
-            reader.kept().copy(0, 0, wanted, null, found, new int[] {0, 1, 2, 3}, 1, decoders);
+            var wanted = new CopiedRows(rows, new int[] {1, 2, 3}, rows.length);
+            reader.kept().copy(0, wanted, null, found, decoders);
             for (int i = 0; i < rows.length; i++) {
               assertThat(found.get(i + 1)).isEqualTo(texts.get(rows[i]));
             }

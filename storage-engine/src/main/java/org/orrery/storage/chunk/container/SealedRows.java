@@ -12,6 +12,7 @@ import org.orrery.storage.api.UnreadValues;
 import org.orrery.storage.api.schema.ColumnSchema;
 import org.orrery.storage.chunk.row.RowVersions;
 import org.orrery.storage.segment.BlockPages;
+import org.orrery.storage.segment.CopiedRows;
 import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.SegmentMeta;
 
@@ -87,10 +88,8 @@ public interface SealedRows extends BlockPages {
      */
     Vector lookUp(int columnId, int block);
 
-    /**
-     * Copies few rows of such a block to the rows of a vector that are listed from {@code from} on.
-     */
-    void copy(int columnId, int block, RowSelection rows, Vector target, int[] places, int from);
+    /** Copies few rows of each of some such blocks. */
+    void copy(int columnId, CopiedRows rows, Vector target);
 
     /**
      * Up to how many rows of each block {@link #copy} gives sooner than some columns are read; 0 if

@@ -28,6 +28,7 @@ import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.segment.BlockDecoder;
 import org.orrery.storage.segment.BlockStats;
 import org.orrery.storage.segment.ColumnStatistics;
+import org.orrery.storage.segment.CopiedRows;
 import org.orrery.storage.segment.DerivedBlocks;
 import org.orrery.storage.segment.Expectation;
 import org.orrery.storage.segment.LaterReads;
@@ -333,7 +334,7 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
           && segment.kept().areFewOfLong(segment.columnIndex(columnId), block, wanted)) {
         target.clear();
         target.setAllNull(segment.blockRows(block));
-        copy(columnId, block, wanted, target, wanted.positions(), 0);
+        copy(columnId, CopiedRows.of(block, wanted), target);
       } else {
         decode(columnId, block, wanted, target, /* isScan= */ true);
       }
@@ -379,20 +380,17 @@ final class SegmentRows implements SealedRows, UnreadValues.File {
     }
 
     @Override
-    public void copy(
-        int columnId, int block, RowSelection rows, Vector target, int[] places, int from) {
+    public void copy(int columnId, CopiedRows rows, Vector target) {
       requireSound();
       int column = segment.columnIndex(columnId);
       try {
-        segment.kept().copy(column, block, rows, later, target, places, from, files.decoders());
+        segment.kept().copy(column, rows, later, target, files.decoders());
       } catch (OrreryException e) {
         boolean _ =
             afterRepair(
                 e,
                 () -> {
-                  segment
-                      .kept()
-                      .copy(column, block, rows, later, target, places, from, files.decoders());
+                  segment.kept().copy(column, rows, later, target, files.decoders());
                   return true;
                 });
       }

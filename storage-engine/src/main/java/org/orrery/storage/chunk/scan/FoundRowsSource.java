@@ -17,6 +17,7 @@ import org.orrery.storage.chunk.index.EntryValues;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.row.RowIds;
 import org.orrery.storage.chunk.row.RowVersions;
+import org.orrery.storage.segment.CopiedRows;
 import org.orrery.storage.segment.Expectation;
 
 /**
@@ -130,14 +131,11 @@ final class FoundRowsSource extends BlockSource {
       }
       return;
     }
-    var positions = new int[count];
-    for (int from = 0, end = 0; from < count; from = end) {
-      int number = rows[first + places[from]] / Batch.ROWS_MAX;
-      for (; end < count && rows[first + places[end]] / Batch.ROWS_MAX == number; end++) {
-        positions[end - from] = rows[first + places[end]] % Batch.ROWS_MAX;
-      }
-      reader.copy(columnId, number, new RowSelection(positions, end - from), target, places, from);
+    var ordinals = new int[count];
+    for (int i = 0; i < count; i++) {
+      ordinals[i] = rows[first + places[i]];
     }
+    reader.copy(columnId, new CopiedRows(ordinals, places, count), target);
   }
 
   /** A column's values as the index gave them; null if it did not. */

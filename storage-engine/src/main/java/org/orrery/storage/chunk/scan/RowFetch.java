@@ -27,6 +27,7 @@ import org.orrery.storage.kernel.RadixSort;
 import org.orrery.storage.kernel.SortKernels;
 import org.orrery.storage.manifest.SegmentFile;
 import org.orrery.storage.mvcc.StagedRows;
+import org.orrery.storage.segment.CopiedRows;
 import org.orrery.storage.segment.Expectation;
 
 /**
@@ -79,7 +80,7 @@ public final class RowFetch implements AutoCloseable {
     int[] order = order(ids);
     try (var fetch = new RowFetch(version, columns, count, unread)) {
       for (int at = 0; at < count; ) {
-        int end = endOfBlock(ids, order, at);
+        int end = endOfSegment(ids, order, at);
         if (!fetch.copy(ids, order, at, end, own)) {
           return null;
         }
@@ -108,14 +109,16 @@ public final class RowFetch implements AutoCloseable {
     return order;
   }
 
-  /** Where the sealed rows end that lie in the block of the first; one row of any other kind. */
-  private static int endOfBlock(long[] ids, int[] order, int from) {
+  /** Where the sealed rows end that lie in the segment of the first; one row of any other kind. */
+  private static int endOfSegment(long[] ids, int[] order, int from) {
     long first = ids[order[from]];
+    if (RowIds.isHot(first) || RowIds.isStaged(first)) {
+      return from + 1;
+    }
+    long behind = RowIds.sealed(RowIds.container(first) + 1, 0);
     int end = from + 1;
-    if (!RowIds.isHot(first) && !RowIds.isStaged(first)) {
-      while (end < order.length && ids[order[end]] / Batch.ROWS_MAX == first / Batch.ROWS_MAX) {
-        end++;
-      }
+    while (end < order.length && ids[order[end]] >= first && ids[order[end]] < behind) {
+      end++;
     }
     return end;
   }
@@ -154,7 +157,7 @@ public final class RowFetch implements AutoCloseable {
     throw Invariant.broken("a segment whose row is read by name is gone");
   }
 
-  /** Copies the rows of {@link #endOfBlock}; false when their segment was let go. */
+  /** Copies the rows of {@link #endOfSegment}; false when their segment was let go. */
   private boolean copy(long[] ids, int[] order, int from, int end, @Nullable StagedRows own) {
     long id = ids[order[from]];
     if (RowIds.isStaged(id)) {
@@ -165,38 +168,54 @@ public final class RowFetch implements AutoCloseable {
       return true;
     }
     SegmentView view = segment(version, RowIds.container(id));
-    boolean isFirst = reader == null || container != view.file().container();
     if (!open(view.file(), view.rows())) {
       return false;
     }
-    if (isFirst) {
-      expect(ids, order, from);
-    }
-    int[] positions = new int[end - from];
-    Arrays.setAll(positions, i -> RowIds.ordinal(ids[order[from + i]]) % Batch.ROWS_MAX);
-    var wanted = new RowSelection(positions, positions.length);
-    for (int i = 0; i < target.length; i++) {
-      int number = RowIds.ordinal(id) / Batch.ROWS_MAX;
-      int columnId = columns.get(i).columnId();
-      if (positions.length <= WantedRows.FEW && view.rows().hasColumn(columnId)) {
-        Objects.requireNonNull(reader).copy(columnId, number, wanted, target[i], order, from);
-      } else {
-        copyBlock(ids, order, from, end, column(i, view.rows(), number, wanted), i);
-      }
-    }
+    copySealed(view.rows(), Objects.requireNonNull(reader), ids, order, from, end);
     return true;
   }
 
-  /** Has the blocks of the open segment's rows fetched together, if it is away. */
-  private void expect(long[] ids, int[] order, int from) {
-    if (reader != null && reader.isAway()) {
-      long first = RowIds.sealed(container, 0);
-      long end = RowIds.sealed(container + 1, 0);
+  /** Decodes the blocks that have many of the rows, and copies the other rows one by one. */
+  private void copySealed(
+      SealedRows rows, SealedRows.Reader open, long[] ids, int[] order, int from, int end) {
+    if (open.isAway()) {
       IntStream blocks =
-          Arrays.stream(order, from, order.length)
-              .takeWhile(each -> ids[each] >= first && ids[each] < end)
-              .map(each -> RowIds.ordinal(ids[each]) / Batch.ROWS_MAX);
-      reader.expect(columns, blocks.distinct(), Expectation.SURE);
+          Arrays.stream(order, from, end).map(each -> RowIds.ordinal(ids[each]) / Batch.ROWS_MAX);
+      open.expect(columns, blocks.distinct(), Expectation.SURE);
+    }
+    var ordinals = new int[end - from];
+    var places = new int[end - from];
+    int count = 0;
+    for (int at = from, next = from; at < end; at = next) {
+      while (next < end && ids[order[next]] / Batch.ROWS_MAX == ids[order[at]] / Batch.ROWS_MAX) {
+        ordinals[count] = RowIds.ordinal(ids[order[next]]);
+        places[count++] = order[next++];
+      }
+      if (next - at > WantedRows.FEW) {
+        count -= next - at;
+        copyDecoded(rows, ids, order, at, next);
+      }
+    }
+    var scattered = new CopiedRows(ordinals, places, count);
+    for (int i = 0; i < target.length && count > 0; i++) {
+      int columnId = columns.get(i).columnId();
+      if (rows.hasColumn(columnId)) {
+        open.copy(columnId, scattered, target[i]);
+      } else {
+        for (int row = 0; row < count; row++) {
+          copy(null, 0, i, places[row]);
+        }
+      }
+    }
+  }
+
+  private void copyDecoded(SealedRows rows, long[] ids, int[] order, int from, int end) {
+    int[] positions = new int[end - from];
+    Arrays.setAll(positions, i -> RowIds.ordinal(ids[order[from + i]]) % Batch.ROWS_MAX);
+    var wanted = new RowSelection(positions, positions.length);
+    int number = RowIds.ordinal(ids[order[from]]) / Batch.ROWS_MAX;
+    for (int i = 0; i < target.length; i++) {
+      copyBlock(ids, order, from, end, column(i, rows, number, wanted), i);
     }
   }
 
