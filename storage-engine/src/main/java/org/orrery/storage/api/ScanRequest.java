@@ -50,6 +50,8 @@ public record ScanRequest(
    * @param tids the row's {@link TableAccess#lastingIds lasting id} lies in this range
    * @param firstRows after how few rows the reader may stop; a whole batch if it is not likely to
    *     stop early
+   * @param countedMax for a reader that only counts rows, the most entries that an index is to
+   *     find; else 0
    */
   public record Lookups(
       List<TermCondition> terms,
@@ -57,8 +59,10 @@ public record ScanRequest(
       List<Branch> oneOf,
       @Nullable List<Object> rowIds,
       TupleIds.@Nullable Range tids,
-      int firstRows) {
-    private static final Lookups NONE = new Lookups(List.of(), List.of(), List.of(), null, null, 0);
+      int firstRows,
+      int countedMax) {
+    private static final Lookups NONE =
+        new Lookups(List.of(), List.of(), List.of(), null, null, 0, 0);
 
     public Lookups {
       terms = List.copyOf(terms);
@@ -132,7 +136,7 @@ public record ScanRequest(
     }
     boolean hasNone = terms.isEmpty() && nullColumns.isEmpty() && rowIds == null;
     Lookups lookups =
-        hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds, null, 0);
+        hasNone ? Lookups.NONE : new Lookups(terms, nullColumns, List.of(), rowIds, null, 0, 0);
     this(schema, columns, snapshot, ranges, chunkIds, lookups, null);
   }
 
@@ -145,7 +149,8 @@ public record ScanRequest(
             oneOf,
             lookups.rowIds,
             lookups.tids,
-            lookups.firstRows);
+            lookups.firstRows,
+            lookups.countedMax);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 
@@ -158,12 +163,22 @@ public record ScanRequest(
             lookups.oneOf,
             lookups.rowIds,
             tids,
-            lookups.firstRows);
+            lookups.firstRows,
+            lookups.countedMax);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 
   /** This request of a reader that takes some rows at least; see {@link Lookups#firstRows}. */
   public ScanRequest takingAtLeast(int firstRows) {
+    return forReader(firstRows, lookups.countedMax);
+  }
+
+  /** This request of a reader that only counts rows; see {@link Lookups#countedMax}. */
+  public ScanRequest countingUpTo(long entriesMax) {
+    return forReader(lookups.firstRows, Math.clamp(entriesMax, 1, Integer.MAX_VALUE));
+  }
+
+  private ScanRequest forReader(int firstRows, int countedMax) {
     var more =
         new Lookups(
             lookups.terms,
@@ -171,7 +186,8 @@ public record ScanRequest(
             lookups.oneOf,
             lookups.rowIds,
             lookups.tids,
-            firstRows);
+            firstRows,
+            countedMax);
     return new ScanRequest(schema, columns, snapshot, ranges, chunkIds, more, firstOf);
   }
 

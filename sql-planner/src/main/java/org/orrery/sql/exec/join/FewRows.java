@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.term.TermKind;
@@ -17,6 +18,7 @@ import org.orrery.sql.exec.plan.SearchCosts;
 import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.LookupBudget;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.ScanCursor;
@@ -36,6 +38,9 @@ public record FewRows(
     TableAccess tables, Predicate<PhysicalPlan> isRare, Predicate<PhysicalPlan> isShort) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
+
+  /** An index's entries may be of deleted rows, and another index may rule most of them out. */
+  private static final int ENTRIES_A_COUNTED_ROW = 8;
 
   /** Takes each value that an index is asked for to be rare. */
   public FewRows(TableAccess tables) {
@@ -199,15 +204,28 @@ public record FewRows(
 
   /** The rows of these blocks, counted until they are more than {@code rowsMax}. */
   long count(ScanSplits splits, long rowsMax) {
+    long entriesMax = Math.min(rowsMax, Integer.MAX_VALUE) * ENTRIES_A_COUNTED_ROW + SMALL_ROWS;
+    return sum(splits, rowsMax, entriesMax, ScanCursor::visibleCount);
+  }
+
+  /** Whether reading these blocks costs at most as much as scanning so many rows. */
+  public boolean costsAtMost(ScanSplits splits, long rowsMax) {
+    ToIntFunction<ScanCursor> cost =
+        block -> block.rowCount() * (block.isGathered() ? LookupBudget.LOOKUP_COST : 1);
+    return sum(splits, rowsMax, rowsMax / LookupBudget.LOOKUP_COST, cost) <= rowsMax;
+  }
+
+  private long sum(
+      ScanSplits splits, long rowsMax, long entriesMax, ToIntFunction<ScanCursor> rowsOfBlock) {
     ScanRequest request = splits.request();
     if (request == null) {
       return 0;
     }
     long rows = 0;
     for (Split split : splits.all()) {
-      try (ScanCursor blocks = tables.open(request, split)) {
+      try (ScanCursor blocks = tables.open(request.countingUpTo(entriesMax), split)) {
         while (rows <= rowsMax && blocks.next()) {
-          rows += blocks.visibleCount();
+          rows += rowsOfBlock.applyAsInt(blocks);
         }
       }
       if (rows > rowsMax) {

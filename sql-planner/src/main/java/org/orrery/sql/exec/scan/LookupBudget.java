@@ -22,8 +22,14 @@ public final class LookupBudget implements ScanBound {
    */
   private static final int SHARE_OF_FIRST = 4;
 
-  /** A plain scan of so many rows for each look-up in vain is the safer way. */
-  private static final int COUNTED_A_LOOKUP = 8;
+  /** Storage is asked again after so many times the look-ups. */
+  private static final int ASKING_STEP = 4;
+
+  /** A plain scan is the safer way unless it costs so many times as much as the look-ups. */
+  private static final int SAFETY = 4;
+
+  /** A few look-ups tell little about more than so many times as many. */
+  private static final int FORESEEN_MAX = 32;
 
   private final long rowsNeeded;
   private final double rowCount;
@@ -31,7 +37,7 @@ public final class LookupBudget implements ScanBound {
   private final long lookupsMax;
   private long lookedUp;
   private long found;
-  private LongPredicate readsAtMost = _ -> false;
+  private @Nullable LongPredicate costsAtMost;
   private long lookupsAtAsking = LOOKUPS_MIN;
   private boolean isOpen = true;
   private boolean isSpent;
@@ -51,18 +57,9 @@ public final class LookupBudget implements ScanBound {
     this.rowCount = (double) rowCount;
   }
 
-  /** Gives it a way to ask storage whether a plain scan would read at most so many rows. */
-  public void askBy(LongPredicate readsAtMost) {
-    this.readsAtMost = readsAtMost;
-  }
-
-  /** Whether hardly a row has passed because a short range on another column leaves few. */
-  private boolean isRangeShort() {
-    if (found * LOOKUP_COST > lookedUp || 2 * found > rowsNeeded || lookedUp <= lookupsAtAsking) {
-      return false;
-    }
-    lookupsAtAsking = COUNTED_A_LOOKUP * lookedUp;
-    return readsAtMost.test(lookupsAtAsking);
+  /** Gives it a way to ask storage whether a plain scan costs at most as much as so many rows. */
+  public void askBy(LongPredicate costsAtMost) {
+    this.costsAtMost = costsAtMost;
   }
 
   /** Says what to end. */
@@ -95,12 +92,34 @@ public final class LookupBudget implements ScanBound {
     // Another index has to look up all rows that pass, and their share so far tells how many.
     double passing = rowCount * found / Math.max(1, tested);
     double instead = Math.max(rowsMin, Math.min(rowCount, LOOKUP_COST * passing));
-    boolean isFutile =
-        isOpen && lookedUp > LOOKUPS_MIN && (LOOKUP_COST * expected > instead || isRangeShort());
+    boolean isFutile = isOpen && lookedUp > LOOKUPS_MIN && isFutile(expected, instead);
     if ((isFutile || lookedUp > lookupsMax) && splits != null) {
       isSpent = true;
       splits.close();
     }
     return isSpent;
+  }
+
+  /**
+   * Whether a plain scan beats the look-ups that are still expected. Storage is asked where the
+   * guess may be far off: another index may find many more rows than pass, or know the few that do.
+   *
+   * @param guessed the cost of a plain scan
+   */
+  private boolean isFutile(double expected, double guessed) {
+    if (costsAtMost == null) {
+      return LOOKUP_COST * expected > guessed;
+    }
+    double ahead = LOOKUP_COST * Math.min(expected, (double) FORESEEN_MAX * lookedUp);
+    boolean seemsFutile = ahead > guessed;
+    if (seemsFutile && SAFETY * ahead >= rowCount) {
+      return true;
+    }
+    boolean isBarren = found * LOOKUP_COST <= lookedUp && 2 * found <= rowsNeeded;
+    if (!(seemsFutile || isBarren) || lookedUp <= lookupsAtAsking) {
+      return false;
+    }
+    lookupsAtAsking = ASKING_STEP * lookedUp;
+    return costsAtMost.test((long) (seemsFutile ? SAFETY * ahead : ahead));
   }
 }

@@ -177,10 +177,19 @@ final class SegmentLookup {
           : WantedRows.both(
               found, run(search, (int) Math.min(worth, limits.applyAsInt(search)), null));
     }
-    EntryValues values = search.index == null ? null : EntryValues.of(request, search.wanted);
+    EntryValues values = mayReadMost(search) ? EntryValues.of(request, search.wanted) : null;
     WantedRows first = run(search, limits.applyAsInt(search), values);
     answered = first == null ? null : new Answer(search.wanted, values);
     return first;
+  }
+
+  /** Whether the reader is likely to read most values of the entries that a search finds. */
+  private boolean mayReadMost(Search search) {
+    int firstRows = request.lookups().firstRows();
+    boolean stopsEarly = firstRows > 0 && firstRows < Batch.ROWS_MAX;
+    return search.index != null
+        && request.lookups().countedMax() == 0
+        && (!stopsEarly || search.blocks.length <= UNWEIGHED_BLOCKS_MAX);
   }
 
   /** Candidates that statistics of blocks will seldom find; null for all rows. */
@@ -321,11 +330,13 @@ final class SegmentLookup {
     if (index == null) {
       found = SortedLookup.find(rows, reader, search.wanted);
     } else if (limit >= 0) {
+      int countedMax = request.lookups().countedMax();
+      int most = countedMax == 0 ? limit : Math.min(limit, countedMax);
       found =
           unlessDamaged(
               search.wanted.index(),
               index,
-              () -> index.find(search.wanted, search.blocks, limit, values));
+              () -> index.find(search.wanted, search.blocks, most, values));
       isCrowded |= found == null;
     }
     if (search.sifting != null && found != null) {
