@@ -251,8 +251,9 @@ public final class OrderedScanOperator implements Operator {
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
     var budget = new LookupBudget(rowsNeeded, rowCount, rowsMin, lookupsMax);
-    // A serializable transaction would take the counted rows for read ones.
-    if (scan.table().partitioning() == null && factory.context().snapshot().watch() == null) {
+    // A top-N by time reads only some chunks. A serializable transaction would take the counted
+    // rows for read ones.
+    if (!OrderedChunks.isByTime(scan.table(), index) && factory.context().snapshot().watch() == null) {
       budget.askBy(rows -> new FewRows(factory.context().access()).costsAtMost(splits, rows));
     }
     int oid =
