@@ -40,7 +40,7 @@ public record FewRows(
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
 
   /** An index's entries may be of deleted rows, and another index may rule most of them out. */
-  private static final int ENTRIES_A_COUNTED_ROW = 8;
+  private static final int ENTRIES_A_COUNTED_ROW = 2;
 
   /** Takes each value that an index is asked for to be rare. */
   public FewRows(TableAccess tables) {

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.join;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
@@ -29,6 +30,9 @@ public final class LeftRowsFirst implements Operator {
 
   /** Rows may be read in vain, so the right table must have this many for each. */
   private static final int RIGHT_ROWS_A_LEFT_ROW = 64;
+
+  /** So many keys from above may be most of those that a table has. */
+  private static final int MANY_KEYS_MIN = 32;
 
   private final HashJoin join;
   private final Operators factory;
@@ -93,17 +97,38 @@ public final class LeftRowsFirst implements Operator {
     boolean isLeftLookedUp = few.of(join.left(), filters.left());
     return (isLeftLookedUp || isShortRange(join, few, factory))
         && (!counted.of(join.right(), filters.right())
-            || (!isLeftLookedUp && areFrequent(join.right(), filters.right(), few, factory)))
-        // Where both sides ask for a common value, such as a tenant, the planner's choice stands.
-        && !(isLeftLookedUp
-            && few.of(join.right(), filters.right())
-            && !counted.of(join.left(), filters.left()))
+            || hasFrequentKeys(join, filters, isLeftLookedUp, factory))
+        && !(isLeftLookedUp && isRightAsNarrow(join, filters, factory))
         && join.alternatives().getFirst().right().stream()
             .anyMatch(
                 column ->
                     few.isKept(join.right(), column)
                         || KeySources.of(join.right(), column).stream()
                             .anyMatch(source -> !few.isSmall(source.scan())));
+  }
+
+  /**
+   * Whether the left side asks for a common value, such as a tenant, and the right side for any
+   * value or a short range. The planner's choice stands then.
+   */
+  private static boolean isRightAsNarrow(HashJoin join, JoinFilters filters, Operators factory) {
+    boolean hasValue = new FewRows(factory.context().access()).of(join.right(), filters.right());
+    return (hasValue || Plans.has(join.right(), ShortRanges::hasRange))
+        && !FewRows.counted(factory).of(join.left(), filters.left())
+        && (hasValue || new ShortRanges(factory, KeyFilter.LISTED_MAX).find(join.right()));
+  }
+
+  /** Whether keys from above only seem to leave the right side fewer rows than the left has. */
+  private static boolean hasFrequentKeys(
+      HashJoin join, JoinFilters filters, boolean isLeftLookedUp, Operators factory) {
+    if (!isLeftLookedUp) {
+      return areFrequent(join.right(), filters.right(), factory);
+    }
+    // Short statements are not to pay for counting.
+    return Each.any(
+            filters.right(), each -> each.listed() != null && each.listed().size() >= MANY_KEYS_MIN)
+        && areFrequent(join.right(), filters.right(), factory)
+        && !areFrequent(join.left(), filters.left(), factory);
   }
 
   /**
@@ -146,16 +171,17 @@ public final class LeftRowsFirst implements Operator {
 
   /** Whether keys from above leave a scan many rows, as the keys of all tenants do. */
   private static boolean areFrequent(
-      PhysicalPlan plan, List<KeyFilter> filters, FewRows few, Operators factory) {
+      PhysicalPlan plan, List<KeyFilter> filters, Operators factory) {
     PhysicalPlan.TableScan scan = Pipelines.scan(plan);
     if (scan == null || filters.isEmpty() || ShortRanges.isWatched(factory)) {
       return false;
     }
     List<KeyFilter> ofScan = KeyFilter.moved(filters, i -> Pipelines.scanColumn(plan, i));
     return ofScan.size() == filters.size()
-        && !few.hasAtMost(
-            TableScanOperator.splits(scan, factory, KeyFilter.ranges(ofScan, scan)),
-            (long) RIGHT_ROWS_A_LOOKUP * Batch.ROWS_MAX);
+        && !new FewRows(factory.context().access())
+            .hasAtMost(
+                TableScanOperator.splits(scan, factory, KeyFilter.ranges(ofScan, scan)),
+                (long) RIGHT_ROWS_A_LOOKUP * Batch.ROWS_MAX);
   }
 
   /** Reads ahead; returns all rows, or null if they are more than these. */

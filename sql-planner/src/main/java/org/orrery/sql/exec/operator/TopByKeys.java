@@ -1,6 +1,7 @@
 package org.orrery.sql.exec.operator;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeyFilterOperator;
 import org.orrery.sql.exec.scan.KeySources;
+import org.orrery.sql.exec.scan.NarrowPlan;
 import org.orrery.sql.exec.top.IndexedKey;
 import org.orrery.sql.exec.top.JoinedParts;
 import org.orrery.sql.exec.top.JoinedSizes;
@@ -597,7 +599,8 @@ final class TopByKeys implements Operator {
     Operator ordered =
         isSortedAtOnce(ofScan)
             ? sorted.get()
-            : OrderedScanOperator.first(ofScan, count, factory, paysSort ? sorted : giveUp);
+            : OrderedScanOperator.first(
+                ofKeysAlone(ofScan), count, factory, paysSort ? sorted : giveUp);
     try (Operator rows = ordered == null && paysSort ? sorted.get() : ordered) {
       if (rows == null) {
         return null;
@@ -610,6 +613,22 @@ final class TopByKeys implements Operator {
       }
       return isSpent[0] ? null : first;
     }
+  }
+
+  /**
+   * The sort without looking up the columns that are no keys. EXPLAIN knows only the whole scan.
+   */
+  private PhysicalPlan.Sort ofKeysAlone(PhysicalPlan.Sort ofScan) {
+    if (!(ofScan.input() instanceof PhysicalPlan.TableScan scan)
+        || !runsOnce
+        || scan.withRowIds()
+        || Plans.hasSubqueries(scan)
+        || factory.context().measures() != null) {
+      return ofScan;
+    }
+    var keys = new BitSet();
+    ofScan.keys().forEach(each -> keys.set(each.column()));
+    return new PhysicalPlan.Sort(NarrowPlan.onlyColumns(scan, keys), ofScan.keys());
   }
 
   /**

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.scan;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
@@ -100,6 +101,42 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
         : null;
   }
 
+  /**
+   * A scan without row ids that gives NULL for the columns which neither it nor its reader needs.
+   */
+  public static PhysicalPlan onlyColumns(TableScan scan, BitSet needed) {
+    List<Integer> kept = with(needed, scan.filter()).stream().boxed().toList();
+    var outputs = new ArrayList<Expr>();
+    for (SqlType type : scan.columnTypes()) {
+      int place = kept.indexOf(outputs.size());
+      outputs.add(place < 0 ? new Expr.Constant(null, type) : new Expr.Input(place, type));
+    }
+    UnaryOperator<Expr> moved =
+        leaf ->
+            leaf instanceof Expr.Input(int index, SqlType type)
+                ? new Expr.Input(kept.indexOf(index), type)
+                : leaf;
+    var narrow =
+        new TableScan(
+            scan.table(),
+            Each.mapped(kept, scan.columns()::get),
+            Each.mapped(kept, scan.columnTypes()::get),
+            scan.bounds(),
+            scan.filter() == null ? null : Exprs.withLeaves(scan.filter(), moved),
+            scan.chunks(),
+            false,
+            scan.indexes());
+    return kept.size() == outputs.size() ? scan : new PhysicalPlan.Project(narrow, outputs);
+  }
+
+  private static BitSet with(BitSet columns, @Nullable Expr reader) {
+    var all = (BitSet) columns.clone();
+    if (reader != null) {
+      Exprs.inputs(reader).forEach(all::set);
+    }
+    return all;
+  }
+
   /** Rewrites one plan. Costs are in narrow rows. */
   private static final class Narrowing {
     private final ExecutionContext context;
@@ -116,7 +153,7 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
 
     PhysicalPlan of(PhysicalPlan plan, BitSet needed) {
       return switch (plan) {
-        case TableScan scan -> scan(scan, with(needed, scan.filter()));
+        case TableScan scan -> scan(scan, needed);
         case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) ->
             new PhysicalPlan.Filter(of(input, with(needed, condition)), condition);
         case PhysicalPlan.Project project -> project(project, needed);
@@ -130,43 +167,15 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
       };
     }
 
-    private static BitSet with(BitSet columns, @Nullable Expr reader) {
-      var all = (BitSet) columns.clone();
-      if (reader != null) {
-        Exprs.inputs(reader).forEach(all::set);
-      }
-      return all;
-    }
-
     private PhysicalPlan scan(TableScan scan, BitSet needed) {
-      List<Integer> kept = needed.stream().boxed().toList();
-      var outputs = new ArrayList<Expr>();
-      for (SqlType type : scan.columnTypes()) {
-        int place = kept.indexOf(outputs.size());
-        outputs.add(place < 0 ? new Expr.Constant(null, type) : new Expr.Input(place, type));
-      }
-      UnaryOperator<Expr> moved =
-          leaf ->
-              leaf instanceof Expr.Input(int index, SqlType type)
-                  ? new Expr.Input(kept.indexOf(index), type)
-                  : leaf;
-      var narrow =
-          new TableScan(
-              scan.table(),
-              Each.mapped(kept, scan.columns()::get),
-              Each.mapped(kept, scan.columnTypes()::get),
-              scan.bounds(),
-              scan.filter() == null ? null : Exprs.withLeaves(scan.filter(), moved),
-              scan.chunks(),
-              false,
-              scan.indexes());
+      PhysicalPlan narrow = onlyColumns(scan, needed);
       double rows = rows(scan, context);
-      double width = RowWidths.of(narrow, context);
+      double width = RowWidths.of(Objects.requireNonNull(Pipelines.scan(narrow)), context);
       double gain = RowWidths.of(scan, context) - width;
       cost += rows * (1 + width);
       saved += rows * gain;
       wideRows += gain > rowGainMin ? rows : 0;
-      return kept.size() == outputs.size() ? scan : new PhysicalPlan.Project(narrow, outputs);
+      return narrow;
     }
 
     private PhysicalPlan project(PhysicalPlan.Project project, BitSet needed) {

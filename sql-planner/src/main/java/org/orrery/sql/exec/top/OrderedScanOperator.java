@@ -253,7 +253,8 @@ public final class OrderedScanOperator implements Operator {
     var budget = new LookupBudget(rowsNeeded, rowCount, rowsMin, lookupsMax);
     // A top-N by time reads only some chunks. A serializable transaction would take the counted
     // rows for read ones.
-    if (!OrderedChunks.isByTime(scan.table(), index) && factory.context().snapshot().watch() == null) {
+    if (!OrderedChunks.isByTime(scan.table(), index)
+        && factory.context().snapshot().watch() == null) {
       budget.askBy(rows -> new FewRows(factory.context().access()).costsAtMost(splits, rows));
     }
     int oid =

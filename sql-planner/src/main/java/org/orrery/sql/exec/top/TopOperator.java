@@ -247,51 +247,59 @@ public final class TopOperator implements Operator {
     return kept;
   }
 
-  /**
-   * Selects the rows but for those whose first key is a number behind the bound or the worst wanted
-   * row.
-   */
+  /** Selects the rows but for those whose first key is a number behind that of n other rows. */
   private int selectCandidates(Batch batch) {
     SortKey key = sort.keys().getFirst();
-    int size = batch.size();
     // Where there is a bound, the first key has the order of its longs.
-    if (bound != null && batch.column(key.column()) instanceof LongVector keys) {
-      tellOfLastRows(bound, batch, keys, key.isDescending());
-      if (bound.isKnown()) {
-        return selectFrom(bound.worst(), batch, keys, key);
+    if (batch.column(key.column()) instanceof LongVector keys
+        && (bound != null || !TypeOrder.isUnsigned(buffer.types().get(key.column())))) {
+      long none = key.isDescending() ? Long.MIN_VALUE : Long.MAX_VALUE;
+      long ofBatch = worstOfLastRows(batch, keys, key.isDescending(), none);
+      if (bound != null && ofBatch != none) {
+        bound.set(ofBatch);
       }
-    } else if (isCut
-        && file == null
-        && batch.column(key.column()) instanceof LongVector keys
-        && !TypeOrder.isUnsigned(buffer.types().get(key.column()))
-        && buffer.columnOf(rowsWanted - 1, key.column()).get(RowStore.positionOf(rowsWanted - 1))
-            instanceof Long worst) {
+      long known = knownWorst(key, none);
+      long worst = key.isDescending() ? Math.max(known, ofBatch) : Math.min(known, ofBatch);
       return selectFrom(worst, batch, keys, key);
     }
-    for (int i = 0; i < size; i++) {
+    for (int i = 0; i < batch.size(); i++) {
       selection[i] = batch.position(i);
     }
-    return size;
+    return batch.size();
+  }
+
+  /** The first key of the bound or of the worst wanted row; {@code none} if that is not known. */
+  private long knownWorst(SortKey key, long none) {
+    if (bound != null) {
+      return bound.isKnown() ? bound.worst() : none;
+    }
+    int last = rowsWanted - 1;
+    return isCut
+            && file == null
+            && buffer.columnOf(last, key.column()).get(RowStore.positionOf(last))
+                instanceof Long worst
+        ? worst
+        : none;
   }
 
   /**
    * Any {@code n} rows are a bound. A batch's last ones are the best where rows come in the reverse
    * of the order, as they do when the newest are wanted.
    */
-  private void tellOfLastRows(TopBound told, Batch batch, LongVector keys, boolean isDescending) {
+  private long worstOfLastRows(Batch batch, LongVector keys, boolean isDescending, long none) {
     if (rowsWanted == 0 || batch.size() < rowsWanted) {
-      return;
+      return none;
     }
     long worst = isDescending ? Long.MAX_VALUE : Long.MIN_VALUE;
     for (int i = batch.size() - rowsWanted; i < batch.size(); i++) {
       int row = batch.position(i);
       if (keys.isNull(row)) {
-        return;
+        return none;
       }
       long key = keys.getLong(row);
       worst = isDescending ? Math.min(worst, key) : Math.max(worst, key);
     }
-    told.set(worst);
+    return worst;
   }
 
   private int selectFrom(long worst, Batch batch, LongVector keys, SortKey key) {

@@ -215,22 +215,22 @@ public final class RowFetch implements AutoCloseable {
     var wanted = new RowSelection(positions, positions.length);
     int number = RowIds.ordinal(ids[order[from]]) / Batch.ROWS_MAX;
     for (int i = 0; i < target.length; i++) {
-      copyBlock(ids, order, from, end, column(i, rows, number, wanted), i);
+      copyBlock(positions, order, from, column(i, rows, number, wanted), i);
     }
   }
 
+  /** Copies rows of a block to the places that are listed from {@code from} on. */
   private void copyBlock(
-      long[] ids, int[] order, int from, int end, @Nullable Vector values, int index) {
+      int[] positions, int[] places, int from, @Nullable Vector values, int index) {
     if (values instanceof BytesVector strings && !strings.hasPacked()) {
       long bytes = 0;
-      for (int at = from; at < end; at++) {
-        int row = RowIds.ordinal(ids[order[at]]) % Batch.ROWS_MAX;
+      for (int row : positions) {
         bytes += strings.isNull(row) ? 0 : strings.lengths()[row];
       }
       ((BytesVector) target[index]).expect(bytes);
     }
-    for (int at = from; at < end; at++) {
-      copy(values, RowIds.ordinal(ids[order[at]]) % Batch.ROWS_MAX, index, order[at]);
+    for (int i = 0; i < positions.length; i++) {
+      copy(values, positions[i], index, places[from + i]);
     }
   }
 

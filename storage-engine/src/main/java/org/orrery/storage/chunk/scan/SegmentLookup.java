@@ -34,6 +34,9 @@ final class SegmentLookup {
    */
   static final int ENTRIES_A_ROW = 16;
 
+  /** So many candidates are read in the time of searching one block, or for one value. */
+  private static final int ROWS_A_SEARCH = 4;
+
   private static final int LISTED_SERIES_MIN = 16;
 
   private static final int BLOCKS_MIN = 2;
@@ -172,7 +175,8 @@ final class SegmentLookup {
       @Nullable WantedRows found, Search search, ToIntFunction<Search> limits) {
     if (found != null) {
       long worth = (long) found.count() * ENTRIES_A_ROW;
-      return search.blocks.length > found.count()
+      long cost = (long) search.blocks.length + search.wanted.leading().searchCount();
+      return cost * ROWS_A_SEARCH > found.count()
           ? found
           : WantedRows.both(
               found, run(search, (int) Math.min(worth, limits.applyAsInt(search)), null));
@@ -337,7 +341,7 @@ final class SegmentLookup {
               search.wanted.index(),
               index,
               () -> index.find(search.wanted, search.blocks, most, values));
-      isCrowded |= found == null;
+      isCrowded |= found == null && most == limit;
     }
     if (search.sifting != null && found != null) {
       search.sifting.found(found.count(), reader);
