@@ -10,7 +10,11 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.orrery.base.seam.sim.SimFileStore;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermQueries;
@@ -126,6 +130,35 @@ class TermIndexTest {
     RowLookup lookup = Objects.requireNonNull(RowLookup.of(request("busy", new Snapshot(last, 0))));
     WantedRows candidates = lookup.in(shard.chunk.version().active(), last);
     assertThat(Objects.requireNonNull(candidates).toArray()).hasSizeLessThan(300);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRareTermOfOneConditionIsSoughtAmongTheRowsOfAnother(boolean isSealed) {
+    fill(5 * ROWS);
+    if (isSealed) {
+      shard.seal(10);
+      shard.chunk.indexBuilds(indexed(), IndexWork.PLAIN).forEach(Runnable::run);
+    }
+    List<TermCondition> conditions =
+        Stream.of("d17", "-y17")
+            .flatMap(pattern -> request(pattern, NOW).lookups().terms().stream())
+            .toList();
+    var request =
+        new ScanRequest(
+            indexed(), new int[] {0, 1, 2}, NOW, List.of(), null, conditions, List.of());
+    List<Long> expected =
+        LongStream.range(0, texts.size())
+            .filter(row -> texts.get((int) row).matches("Word17\\d*-Y17"))
+            .boxed()
+            .toList();
+
+    assertThat(expected).isNotEmpty();
+    try (ScanCursor cursor = shard.chunk.cursor(request)) {
+      assertThat(Tables.drain(cursor))
+          .extracting(named -> named.row().time())
+          .containsExactlyInAnyOrderElementsOf(expected);
+    }
   }
 
   /** All wanted rows are found, and few others. */

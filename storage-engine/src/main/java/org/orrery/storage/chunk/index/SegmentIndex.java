@@ -348,7 +348,7 @@ public final class SegmentIndex {
         int @Nullable [] among,
         @Nullable EntryValues values,
         DecoderPool decoders) {
-      this.among = wanted.columns().size() == 1 ? among : null;
+      this.among = among;
       this.values = values;
       this.decoders = decoders;
       this.reader = reader;

@@ -66,7 +66,7 @@ public final class RowLookup {
   /** A unique key that has an index only where rows are sorted by something else. */
   private final @Nullable KeyRanges unindexed;
 
-  private final List<TermLookup> terms;
+  private final @Nullable TermLookup terms;
   private @Nullable List<Object> rowIds;
 
   /** The segments into which rows with wanted tids may have moved; null unless that is known. */
@@ -85,7 +85,7 @@ public final class RowLookup {
       List<KeyRanges> keys,
       List<KeyRanges> oneOf,
       @Nullable KeyRanges unindexed,
-      List<TermLookup> terms,
+      @Nullable TermLookup terms,
       ScanRequest request) {
     this.request = request;
     this.unindexed = unindexed;
@@ -98,13 +98,13 @@ public final class RowLookup {
   /** The lookup of a scan; null when no index is of use. */
   public static @Nullable RowLookup of(ScanRequest request) {
     List<KeyRanges> keys = KeyRanges.of(request);
-    List<TermLookup> terms = TermLookup.of(request.schema(), request.lookups().terms());
+    TermLookup terms = TermLookup.of(request.schema(), request.lookups().terms());
     List<KeyRanges> oneOf = KeyRanges.ofBranches(request);
     KeyRanges unindexed = KeyRanges.ofUnindexedKey(request);
     return keys.isEmpty()
             && unindexed == null
             && oneOf.isEmpty()
-            && terms.isEmpty()
+            && terms == null
             && request.lookups().rowIds() == null
             && request.lookups().tids() == null
         ? null
@@ -189,11 +189,8 @@ public final class RowLookup {
     if (unindexed != null && (found == null || !found.areFew())) {
       found = WantedRows.both(found, byKey(rows, segment, unindexed));
     }
-    for (TermLookup each : rows.rowCount() < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
-      if (found != null && found.areFew()) {
-        break;
-      }
-      found = WantedRows.both(found, segment.in(each));
+    if (terms != null && areTermsWorth(found, rows.rowCount())) {
+      found = segment.narrowed(found, terms);
     }
     return found == null ? null : segment.unpruned(found);
   }
@@ -222,6 +219,10 @@ public final class RowLookup {
                 each.isOneKey()
                     && each.columns().size() > 1
                     && each.columns().getLast().columnId() == partitioning.timeColumnId());
+  }
+
+  private static boolean areTermsWorth(@Nullable WantedRows found, int rowCount) {
+    return rowCount >= TERM_ROWS_MIN && (found == null || !found.areFew());
   }
 
   private boolean areBranchesWorth(@Nullable WantedRows found) {
@@ -321,16 +322,9 @@ public final class RowLookup {
     if (areBranchesWorth(found)) {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(hot, each, rowCount)));
     }
-    for (TermLookup each : rowCount < TERM_ROWS_MIN ? List.<TermLookup>of() : terms) {
-      if (found != null && found.areFew()) {
-        break;
-      }
-      boolean hasColumn = rows.column(each.index().getFirst()) != null;
-      found =
-          WantedRows.both(
-              found, hasColumn ? each.in(rows, rowCount, hot.deletes, hot.readTimestamp) : null);
-    }
-    return found;
+    return terms != null && areTermsWorth(found, rowCount)
+        ? terms.narrowed(found, rows, rowCount, hot.deletes, hot.readTimestamp)
+        : found;
   }
 
   /** Null if the candidates are more than a scan is worth, or than {@code most}. */

@@ -202,12 +202,22 @@ final class SegmentLookup {
     return search == null ? null : run(search, perBlock(wanted, true) * blockCount, null);
   }
 
-  /** Candidates by an index of terms; null for all rows. */
-  @Nullable WantedRows in(TermLookup terms) {
-    SegmentIndex index = indexBy(terms.index());
+  /** Narrows candidates by indexes of terms; null stands for all rows. */
+  @Nullable WantedRows narrowed(@Nullable WantedRows found, TermLookup terms) {
+    long scannedRows =
+        found != null || request.ranges().isEmpty()
+            ? rows.rowCount()
+            : (long) scannedBlocks() * Batch.ROWS_MAX;
+    return terms.narrowed(found, this::entriesOf, rows.rowCount(), 2 * scannedRows);
+  }
+
+  private TermLookup.@Nullable Entries entriesOf(List<Integer> terms) {
+    SegmentIndex index = indexBy(terms);
     return index == null
         ? null
-        : unlessDamaged(terms.index(), index, () -> terms.in(index, rows.rowCount()));
+        : (wanted, limit, among) ->
+            unlessDamaged(
+                terms, index, () -> TermLookup.inFile(index, terms, wanted, limit, among));
   }
 
   /**
@@ -257,12 +267,11 @@ final class SegmentLookup {
 
   /** Many candidates without those that the statistics of further columns rule out. */
   WantedRows unpruned(WantedRows found) {
-    Answer known = answered;
-    if (known == null || found.areFew() || found.count() < blockCount / BLOCKS_A_CANDIDATE) {
+    if (found.areFew() || found.count() < blockCount / BLOCKS_A_CANDIDATE) {
       return found;
     }
-    List<ColumnRange> further =
-        Each.kept(pruningRanges(), range -> !known.ranges.ranges().contains(range));
+    List<ColumnRange> met = answered == null ? List.of() : answered.ranges.ranges();
+    List<ColumnRange> further = Each.kept(pruningRanges(), range -> !met.contains(range));
     return further.isEmpty()
         ? found
         : new UnprunedBlocks(rows, request.schema(), further, List.of()).among(found);

@@ -2,8 +2,11 @@ package org.orrery.storage.chunk.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.term.TermQuery;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.ScanRequest.TermCondition;
@@ -20,7 +23,11 @@ import org.orrery.storage.mvcc.DeleteSet;
 import org.orrery.storage.segment.BlockPruner;
 import org.roaringbitmap.RoaringBitmap;
 
-/** Finds by an index by terms which rows may satisfy a condition. Immutable. */
+/**
+ * Finds by indexes of terms which rows may satisfy a scan's conditions. Rare terms come first,
+ * whatever their index, and a common one is read only as far as the candidates are worth.
+ * Immutable.
+ */
 final class TermLookup {
 
   /** When one row in this many is a candidate, scanning all rows is faster. */
@@ -28,120 +35,176 @@ final class TermLookup {
 
   private static final int RARE_ROWS_MAX = 1_024;
 
-  /** So many entries are read in the time of fetching and testing one candidate. */
-  private static final int ENTRIES_A_CANDIDATE = 1_000;
+  /** So many entries are taken in the time of fetching and testing one candidate. */
+  private static final int TAKEN_A_CANDIDATE = 64;
 
-  private final TermQuery query;
-  private final List<Integer> index;
+  /**
+   * So many entries of one term are passed in that time, where candidates are sought among them.
+   */
+  private static final int PASSED_A_CANDIDATE = 1_000;
 
-  private TermLookup(TermQuery query, List<Integer> index) {
-    this.query = query;
-    this.index = index;
-  }
+  /** For more candidates, taking all entries of a term is faster than seeking each. */
+  private static final int SOUGHT_ROWS_MAX = 8_192;
 
-  /** The lookups of a scan. */
-  static List<TermLookup> of(TableSchema schema, List<TermCondition> conditions) {
-    var lookups = new ArrayList<TermLookup>();
-    for (TermCondition condition : conditions) {
-      int columnId = schema.columns().get(condition.column()).columnId();
-      lookups.add(new TermLookup(condition.query(), condition.kind().of(columnId)));
-    }
-    return lookups;
-  }
+  /** What each wanted row satisfies. */
+  private final List<Part> parts;
 
-  /** What storage calls the index. */
-  List<Integer> index() {
-    return index;
-  }
+  /** A query, and what storage calls its index. */
+  private record Part(List<Integer> index, TermQuery query) {}
 
-  /** Entries of one container. */
+  /** The same with that index of one container. */
+  private record Asked(Entries entries, TermQuery query) {}
+
+  /** One index of one container. */
   @FunctionalInterface
-  private interface Entries {
+  interface Entries {
     /**
-     * The rows of entries; null when they are more than the limit.
+     * The rows of entries; null when they are more than the limit, or not worth finding.
      *
      * @param among other rows may be left out; null for none
      */
-    @Nullable RoaringBitmap of(TermQuery.Entry wanted, int limit, @Nullable RoaringBitmap among);
+    @Nullable WantedRows of(TermQuery.Entry wanted, int limit, @Nullable WantedRows among);
   }
 
-  /** Candidates; null for all rows. */
-  @Nullable WantedRows in(SegmentIndex entries, int rowCount) {
-    return find((wanted, limit, among) -> find(entries, wanted, limit, among), rowCount);
+  private TermLookup(List<Part> parts) {
+    this.parts = parts;
   }
 
-  /** Candidates; null for all rows. */
-  @Nullable WantedRows in(HotRows rows, int rowCount, DeleteSet deletes, long readTimestamp) {
-    HotTerms terms = HotIndexes.of(rows).byTerms(index).seenBy(rowCount, deletes, readTimestamp);
-    WantedRows found = find((wanted, limit, _) -> terms.find(wanted, rowCount, limit), rowCount);
+  /** The lookup of a scan; null if it has no such conditions. */
+  static @Nullable TermLookup of(TableSchema schema, List<TermCondition> conditions) {
+    if (conditions.isEmpty()) {
+      return null;
+    }
+    var parts = new ArrayList<Part>();
+    for (TermCondition condition : conditions) {
+      List<Integer> index =
+          condition.kind().of(schema.columns().get(condition.column()).columnId());
+      conjuncts(condition.query()).forEach(query -> parts.add(new Part(index, query)));
+    }
+    return new TermLookup(parts);
+  }
+
+  private static List<TermQuery> conjuncts(TermQuery query) {
+    return query instanceof TermQuery.Some(int least, List<TermQuery> queries)
+            && least == queries.size()
+            && least > 1
+        ? queries
+        : List.of(query);
+  }
+
+  /**
+   * Narrows the candidates of a container; null stands for all rows.
+   *
+   * @param indexes gives null for an index that the container lacks
+   * @param entriesMax no term with more entries is worth reading
+   */
+  @Nullable WantedRows narrowed(
+      @Nullable WantedRows before,
+      Function<List<Integer>, @Nullable Entries> indexes,
+      int rowCount,
+      long entriesMax) {
+    var asked = new ArrayList<Asked>(parts.size());
+    for (Part part : parts) {
+      Entries entries = indexes.apply(part.index);
+      if (entries != null) {
+        asked.add(new Asked(entries, part.query));
+      }
+    }
+    int limit = (int) Math.min(entriesMax, rowCount / PART + 1);
+    WantedRows found = inAll(asked, limit, before);
+    return found == null || found.count() > limit ? before : found;
+  }
+
+  /** The same for hot rows. */
+  @Nullable WantedRows narrowed(
+      @Nullable WantedRows before,
+      HotRows rows,
+      int rowCount,
+      DeleteSet deletes,
+      long readTimestamp) {
+    var used = new HashSet<HotTerms>();
+    Function<List<Integer>, @Nullable Entries> indexes =
+        index -> {
+          if (rows.column(index.getFirst()) == null) {
+            return null;
+          }
+          HotTerms terms =
+              HotIndexes.of(rows).byTerms(index).seenBy(rowCount, deletes, readTimestamp);
+          used.add(terms);
+          return (wanted, limit, among) -> {
+            RoaringBitmap found =
+                terms.find(wanted, rowCount, worth(limit, among, TAKEN_A_CANDIDATE));
+            return found == null ? null : rowsOf(found);
+          };
+        };
+    WantedRows found = narrowed(before, indexes, rowCount, rowCount);
     if (found != null && deletes.cardinality() > 0) {
-      terms.noteFound(found.toArray(), deletes);
+      used.forEach(terms -> terms.noteFound(found.toArray(), deletes));
     }
     return found;
   }
 
-  private @Nullable WantedRows find(Entries entries, int rowCount) {
-    int limit = rowCount / PART + 1;
-    RoaringBitmap found = find(query, entries, limit);
-    if (found == null || found.getCardinality() > limit) {
-      return null;
-    }
-    int[] rows = found.toArray();
-    return new WantedRows(rows, rows.length);
+  private static int worth(int limit, @Nullable WantedRows among, long entriesACandidate) {
+    return among == null ? limit : (int) Math.min(limit, among.count() * entriesACandidate);
   }
 
-  private static @Nullable RoaringBitmap find(TermQuery query, Entries entries, int limit) {
-    return switch (query) {
-      case TermQuery.Entry entry -> entries.of(entry, limit, null);
-      case TermQuery.Some(int least, List<TermQuery> queries)
-          when least == queries.size() && least > 1 ->
-          inAll(queries, entries, limit);
+  private static WantedRows rowsOf(RoaringBitmap rows) {
+    return new WantedRows(rows.toArray(), rows.getCardinality());
+  }
+
+  private static @Nullable WantedRows inAll(
+      List<Asked> queries, int limit, @Nullable WantedRows among) {
+    WantedRows found = among;
+    var common = new ArrayList<Asked>();
+    int firstLimit = queries.size() == 1 ? limit : Math.min(limit, RARE_ROWS_MAX);
+    for (Asked each : queries) {
+      WantedRows rows = find(each, firstLimit, found);
+      if (rows == null && limit > firstLimit) {
+        common.add(each);
+      }
+      found = WantedRows.both(found, rows);
+    }
+    for (Asked each : common) {
+      found = WantedRows.both(found, find(each, limit, found));
+    }
+    return found;
+  }
+
+  /** The rows of a query, of which those that are not among some may be missing. */
+  private static @Nullable WantedRows find(Asked asked, int limit, @Nullable WantedRows among) {
+    if (among != null && among.count() == 0) {
+      return among;
+    }
+    return switch (asked.query) {
+      case TermQuery.Entry entry -> asked.entries.of(entry, limit, among);
       case TermQuery.Some(int least, List<TermQuery> queries) -> {
-        var found = new ArrayList<RoaringBitmap>();
-        int unknown = 0;
-        for (TermQuery each : queries) {
-          RoaringBitmap rows = find(each, entries, limit);
-          if (rows == null) {
-            unknown++;
-          } else {
-            found.add(rows);
-          }
-        }
-        yield least <= unknown ? null : inAtLeast(least - unknown, found);
+        List<Asked> parts = Each.mapped(queries, query -> new Asked(asked.entries, query));
+        yield conjuncts(asked.query).size() > 1
+            ? inAll(parts, limit, among)
+            : inSome(least, parts, limit, among);
       }
     };
   }
 
-  /** Finds the rare terms first; a common one is not read when few candidates are left. */
-  private static @Nullable RoaringBitmap inAll(
-      List<TermQuery> queries, Entries entries, int limit) {
-    RoaringBitmap found = null;
-    var common = new ArrayList<TermQuery>();
-    for (TermQuery each : queries) {
-      RoaringBitmap rows = find(each, entries, Math.min(limit, RARE_ROWS_MAX));
-      if (rows == null && limit > RARE_ROWS_MAX) {
-        common.add(each);
-      }
-      found = both(found, rows);
-    }
-    for (TermQuery each : common) {
-      long worth = found == null ? limit : found.getLongCardinality() * ENTRIES_A_CANDIDATE;
-      if (worth > RARE_ROWS_MAX) {
-        int most = (int) Math.min(limit, worth);
-        found =
-            both(
-                found,
-                each instanceof TermQuery.Entry entry
-                    ? entries.of(entry, most, found)
-                    : find(each, entries, most));
+  private static @Nullable WantedRows inSome(
+      int least, List<Asked> queries, int limit, @Nullable WantedRows among) {
+    var found = new ArrayList<WantedRows>();
+    int missing = least;
+    for (Asked each : queries) {
+      WantedRows rows = find(each, limit, among);
+      if (rows != null) {
+        found.add(rows);
+      } else if (--missing <= 0) {
+        return null;
       }
     }
-    return found;
-  }
-
-  private static @Nullable RoaringBitmap both(
-      @Nullable RoaringBitmap a, @Nullable RoaringBitmap b) {
-    return a == null ? b : b == null ? a : RoaringBitmap.and(a, b);
+    return missing <= 0
+        ? null
+        : missing == 1
+            ? WantedRows.any(found)
+            : rowsOf(
+                inAtLeast(
+                    missing, Each.mapped(found, rows -> RoaringBitmap.bitmapOf(rows.toArray()))));
   }
 
   /** The rows that are in at least {@code least} of some sets. */
@@ -159,8 +222,13 @@ final class TermLookup {
     return reached[least - 1];
   }
 
-  private @Nullable RoaringBitmap find(
-      SegmentIndex entries, TermQuery.Entry wanted, int limit, @Nullable RoaringBitmap among) {
+  /** {@link Entries#of} for the file of a segment's index. */
+  static @Nullable WantedRows inFile(
+      SegmentIndex file,
+      List<Integer> index,
+      TermQuery.Entry wanted,
+      int limit,
+      @Nullable WantedRows among) {
     var columns = new ArrayList<ColumnSchema>(List.of(TermIndexWriter.FIRST));
     var ranges = new ArrayList<ColumnRange>();
     ranges.add(new ColumnRange(0, wanted.firstLow(), wanted.firstHigh()));
@@ -170,12 +238,12 @@ final class TermLookup {
     }
     List<BlockPruner> pruners =
         ranges.stream().map(range -> BlockPruner.of(range, TermIndexWriter.FIRST.kind())).toList();
-    boolean isOneTerm = wanted.firstLow() == wanted.firstHigh();
-    WantedRows rows =
-        entries.find(
-            new KeyRanges(index, columns, ranges, pruners),
-            limit,
-            among != null && isOneTerm ? among.toArray() : null);
-    return rows == null ? null : RoaringBitmap.bitmapOf(rows.toArray());
+    var entries = new KeyRanges(index, columns, ranges, pruners);
+    return among != null
+            && among.count() <= SOUGHT_ROWS_MAX
+            && ranges.size() == 1
+            && wanted.firstLow() == wanted.firstHigh()
+        ? file.find(entries, worth(limit, among, PASSED_A_CANDIDATE), among.toArray())
+        : file.find(entries, worth(limit, among, TAKEN_A_CANDIDATE), null);
   }
 }
