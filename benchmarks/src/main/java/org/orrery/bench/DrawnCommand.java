@@ -28,7 +28,7 @@ final class DrawnCommand extends BenchCommand {
   @Option(
       names = "--parts",
       split = ",",
-      defaultValue = "JOINS,NESTED,SERIES",
+      defaultValue = "JOINS,NESTED,SERIES,INDEXES",
       description = "The families of queries.")
   private List<QueryFamily> families = List.of();
 

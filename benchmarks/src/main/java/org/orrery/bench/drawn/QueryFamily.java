@@ -15,7 +15,8 @@ import org.orrery.bench.target.TargetDialect;
 public enum QueryFamily {
   JOINS("joins.sql", "readings"),
   NESTED("joins.sql", "readings"),
-  SERIES("series.sql", "indexed_late");
+  SERIES("series.sql", "indexed_late"),
+  INDEXES("indexes.sql", "chunked_alerts");
 
   private final String scriptName;
 
@@ -35,6 +36,7 @@ public enum QueryFamily {
       case JOINS -> JoinQueries.draw(draws);
       case NESTED -> NestedQueries.draw(draws);
       case SERIES -> SeriesQueries.draw(draws);
+      case INDEXES -> IndexQueries.draw(draws);
     };
   }
 
