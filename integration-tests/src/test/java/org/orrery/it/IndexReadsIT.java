@@ -3,6 +3,7 @@ package org.orrery.it;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,6 +52,16 @@ class IndexReadsIT extends HypertableSession {
         "CREATE INDEX ON names (span)",
         "CREATE TABLE wanted AS SELECT jsonb_build_object('n', n) AS labels, numrange(n, n + 1) AS"
             + " span FROM generate_series(7.0, 40000, 9000) n",
+        "CREATE TABLE jobs AS SELECT i AS id, i * 7919 % 300000 AS rank, i * 104729 % 300007 AS"
+            + " cost, i % 4 AS state, i % 50 AS queue FROM generate_series(1::int8, 300000) i",
+        "ALTER TABLE jobs ADD PRIMARY KEY (id)",
+        "CREATE INDEX ON jobs (rank)",
+        "CREATE INDEX ON jobs (state)",
+        "CREATE INDEX ON jobs (queue, cost)",
+        "CREATE TABLE runs AS SELECT id AS t, rank, state FROM jobs",
+        "SELECT create_hypertable('runs', by_range('t', 100000), migrate_data => true)",
+        "CREATE INDEX ON runs (rank)",
+        "CREATE INDEX ON runs (state)",
         "ANALYZE",
         "CHECKPOINT");
   }
@@ -363,6 +374,29 @@ class IndexReadsIT extends HypertableSession {
         rows("EXPLAIN SELECT count(*) FROM %s GROUP BY device".formatted(table)).toString();
     assertThat(Integer.parseInt(plan.replaceFirst("(?s).*? rows=(\\d+).*", "$1")))
         .isBetween(count * 2 / 3, count * 3 / 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+            100 | SELECT sum(id) FROM jobs WHERE state = 1 AND rank BETWEEN 500 AND 550
+            100 | SELECT sum(id) FROM jobs WHERE queue IN (3, 4, 9) AND cost < 900
+           2000 | SELECT max(rank) FROM jobs WHERE state IS NULL
+           2000 | SELECT max(rank) FROM runs WHERE state = 7
+          30000 | SELECT * FROM jobs WHERE state = 1 AND cost % 50 = 0 ORDER BY id DESC LIMIT 10
+          """)
+  void theNarrowestIndexServes(long rejectedMax, String query) throws SQLException {
+    String plan = rows("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + query).toString();
+    long rejected =
+        Pattern.compile("(?s)loops=(\\d+)\\)(?:(?!loops=).)*Rows Removed by Filter: (\\d+)")
+            .matcher(plan)
+            .results()
+            .mapToLong(each -> Long.parseLong(each.group(1)) * Long.parseLong(each.group(2)))
+            .sum();
+
+    assertThat(rejected).as(plan).isLessThanOrEqualTo(rejectedMax);
   }
 
   @Test

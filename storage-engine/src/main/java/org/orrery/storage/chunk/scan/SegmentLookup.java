@@ -77,6 +77,9 @@ final class SegmentLookup {
   /** The blocks for so many values of a list are found in that time. */
   private static final int VALUES_A_SCANNED_BLOCK = 32;
 
+  /** So many entries of terms are read in the time of scanning a row for one. */
+  private static final int TERMS_A_SCANNED_ROW = 2;
+
   /** The statistics of so many blocks are tested in the time of reading one candidate. */
   private static final int BLOCKS_A_CANDIDATE = 8;
 
@@ -208,7 +211,8 @@ final class SegmentLookup {
         found != null || request.ranges().isEmpty()
             ? rows.rowCount()
             : (long) scannedBlocks() * Batch.ROWS_MAX;
-    return terms.narrowed(found, this::entriesOf, rows.rowCount(), 2 * scannedRows);
+    return terms.narrowed(
+        found, this::entriesOf, rows.rowCount(), TERMS_A_SCANNED_ROW * scannedRows);
   }
 
   private TermLookup.@Nullable Entries entriesOf(List<Integer> terms) {
