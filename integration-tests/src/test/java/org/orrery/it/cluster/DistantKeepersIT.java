@@ -125,7 +125,8 @@ class DistantKeepersIT {
     var _ = cluster.ask(LEADER, "CHECKPOINT");
     long chunks = WORKS.stream().mapToLong(Work::chunks).sum();
     eventually(
-        "the leader has given a quarter up", () -> awaySegments() >= chunks / NODES.size() - 1);
+        "the leader has given a quarter up",
+        () -> awaySegments() >= Math.max(chunks / NODES.size() - 1, chunksOfOthers()));
 
     wires.delay(TRIP_NANOS / 2);
     var softly = new SoftAssertions();
@@ -162,6 +163,11 @@ class DistantKeepersIT {
                 .formatted(work.table(), work.twin(), work.chunks(), work.chunkRows()));
     var _ =
         cluster.ask(LEADER, "SELECT compress_chunk(c) FROM show_chunks('" + work.table() + "') c");
+  }
+
+  private long chunksOfOthers() throws SQLException {
+    String query = "SELECT count(*) FROM orrery.chunks WHERE '%s' <> ALL (nodes)".formatted(LEADER);
+    return Long.parseLong(cluster.ask(LEADER, query).getFirst());
   }
 
   private long awaySegments() throws IOException {
