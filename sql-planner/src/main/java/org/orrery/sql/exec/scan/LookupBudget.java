@@ -22,6 +22,9 @@ public final class LookupBudget implements ScanBound {
    */
   private static final int SHARE_OF_FIRST = 4;
 
+  /** Hardly a row passes if at most one of so many does. */
+  private static final int BARREN_SHARE = 128;
+
   /** Storage is asked again after so many times the look-ups. */
   private static final int ASKING_STEP = 4;
 
@@ -115,7 +118,7 @@ public final class LookupBudget implements ScanBound {
     if (seemsFutile && SAFETY * ahead >= rowCount) {
       return true;
     }
-    boolean isBarren = found * LOOKUP_COST <= lookedUp && 2 * found <= rowsNeeded;
+    boolean isBarren = found * BARREN_SHARE <= lookedUp && 2 * found <= rowsNeeded;
     if (!(seemsFutile || isBarren) || lookedUp <= lookupsAtAsking) {
       return false;
     }
