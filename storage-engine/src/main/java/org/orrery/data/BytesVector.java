@@ -316,12 +316,7 @@ public final class BytesVector extends Vector {
    */
   public void gather(BytesVector source, int @Nullable [] selection, int first, int count, int at) {
     if (source.hasPacked()) {
-      for (int i = 0; i < count; i++) {
-        int row = selection == null ? first + i : selection[first + i];
-        if (!source.isNull(row)) {
-          takeValue(source, row, at + i);
-        }
-      }
+      gatherPacked(source, selection, first, count, at);
       return;
     }
     if (source.dataUsed < (long) count * WHOLE_BYTES_A_ROW
@@ -353,6 +348,18 @@ public final class BytesVector extends Vector {
     }
     if (packed != null) {
       Arrays.fill(packed, at, at + count, null);
+    }
+  }
+
+  private void gatherPacked(
+      BytesVector source, int @Nullable [] selection, int first, int count, int at) {
+    for (int i = 0, run; i < count; i += run) {
+      int row = selection == null ? first + i : selection[first + i];
+      run = selection == null ? 1 : Runs.end(selection, first + i, first + count) - first - i;
+      if (!source.isNull(row)) {
+        takeValue(source, row, at + i);
+        repeatUpTo(at + i, at + i + run);
+      }
     }
   }
 

@@ -18,33 +18,30 @@ import org.orrery.bench.target.Jdbc;
 import org.orrery.bench.target.Target;
 import org.orrery.bench.target.TargetDialect;
 
-/**
- * Loads a day of each {@link ValueSort} into a table of its own, and measures its size and one
- * grouping.
- */
+/** Loads each {@link ValueSort} into a table of its own, and measures its size and one grouping. */
 public final class ValuesWorkload {
   private static final int SERIES = 1_000;
-  private static final int MINUTES = 1_440;
-  private static final double ROWS = SERIES * MINUTES;
+
+  /** The numbers of a series: one for each minute, or four times as many in arrays. */
+  private static final int NUMBERS = 1_440;
 
   private ValuesWorkload() {}
 
   /** Runs the workload. */
-  public static Report run(List<Target> targets, Repetition repetition)
+  public static Report run(List<ValueSort> sorts, List<Target> targets, Repetition repetition)
       throws SQLException, IOException {
-    var report =
-        new Report(
-            SERIES + " series of " + MINUTES + " values",
-            targets.stream().map(Target::name).toList());
+    var report = new Report(SERIES + " series", targets.stream().map(Target::name).toList());
     Path file = Files.createTempFile("orrery-values", ".tsv");
     try (var measurement = new Measurement(report, targets, repetition)) {
-      for (ValueSort sort : ValueSort.values()) {
+      for (ValueSort sort : sorts) {
         write(sort, file);
         for (Target target : targets) {
           load(sort, file, target, report);
         }
         String query =
-            "SELECT series, avg(value), max(value) FROM " + sort.table() + " GROUP BY 1 ORDER BY 1";
+            "SELECT series, avg(number), max(number) FROM "
+                + sort.numbers()
+                + " GROUP BY 1 ORDER BY 1";
         measurement.ask(sort.table(), (_, _) -> query);
       }
     } finally {
@@ -56,6 +53,7 @@ public final class ValuesWorkload {
   private static void load(ValueSort sort, Path file, Target target, Report report)
       throws SQLException, IOException {
     String table = sort.table();
+    double numbers = (double) SERIES * minutesOf(sort) * sort.elementCount();
     try (Connection session = target.connect()) {
       Jdbc.execute(
           session,
@@ -71,7 +69,7 @@ public final class ValuesWorkload {
             session, "ALTER TABLE " + table + " SET (tsdb.columnstore, tsdb.segmentby = 'series')");
       }
       report.fact(
-          table + ", rows/s", target.name(), ROWS * 1e9 / target.load(table, file).toNanos());
+          table + ", numbers/s", target.name(), numbers * 1e9 / target.load(table, file).toNanos());
       if (isHypertable) {
         Jdbc.execute(session, "SELECT compress_chunk(show_chunks('" + table + "'))");
       }
@@ -85,16 +83,21 @@ public final class ValuesWorkload {
                       + table
                       + "')")) {
         size.next();
-        report.fact(table + ", bits a row", target.name(), Byte.SIZE * size.getDouble(1) / ROWS);
+        report.fact(
+            table + ", bits a number", target.name(), Byte.SIZE * size.getDouble(1) / numbers);
       }
     }
+  }
+
+  private static int minutesOf(ValueSort sort) {
+    return sort.elementCount() == 1 ? NUMBERS : 4 * NUMBERS / sort.elementCount();
   }
 
   private static void write(ValueSort sort, Path file) throws IOException {
     var random = new SplittableRandom(42);
     int[] walks = random.ints(SERIES, 0, 1_000).toArray();
     try (Writer lines = Files.newBufferedWriter(file)) {
-      for (int minute = 0; minute < MINUTES; minute++) {
+      for (int minute = 0; minute < minutesOf(sort); minute++) {
         LocalDateTime time = LocalDateTime.of(2026, 7, 1, 0, 0).plusMinutes(minute);
         for (int series = 0; series < SERIES; series++) {
           walks[series] += random.nextInt(-3, 4);

@@ -47,9 +47,10 @@ public record NodeDescription(
 
     /**
      * 2: the catalog may say which nodes keep a hypertable. 3: segments may have dense blocks. 4:
-     * chunks may have provisional columns. 5: numbers of transactions are reserved.
+     * chunks may have provisional columns. 5: numbers of transactions are reserved. 6: arrays may
+     * be in frames of numbers.
      */
-    private static final int PROTOCOL = 5;
+    private static final int PROTOCOL = 6;
 
     private static final int PROTOCOL_MIN = 1;
 

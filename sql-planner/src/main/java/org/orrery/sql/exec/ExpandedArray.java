@@ -52,9 +52,7 @@ public final class ExpandedArray {
     this.elementType = elementType;
     this.bytes = bytes;
     ArrayValue value =
-        bytes == null
-            ? ArrayValue.empty(elementType)
-            : ArrayValue.readFirst(elementType, bytes, 0, bytes.length, 0);
+        bytes == null ? ArrayValue.empty(elementType) : ArrayValue.shapeOf(elementType, bytes, 0);
     this.sizes = value.sizes();
     this.lowerBounds = value.lowerBounds();
     this.count = value.count();

@@ -8,6 +8,8 @@ import org.orrery.data.form.Ascii;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.TypeCodec;
 import org.orrery.data.form.Typmods;
+import org.orrery.data.number.FloatCodec;
+import org.orrery.data.number.IntCodec;
 
 /** Arrays of any element type; see {@link ArrayValue} for the form in memory. */
 final class ArrayCodec implements TypeCodec {
@@ -15,9 +17,14 @@ final class ArrayCodec implements TypeCodec {
   private final SqlType elementType;
   private final char delimiter;
 
+  /** Whether no element's text needs quotes. */
+  private final boolean isPlain;
+
   ArrayCodec(SqlType elementType) {
     this.elementType = elementType;
     this.delimiter = delimiter(elementType);
+    TypeCodec codec = elementType.codec();
+    this.isPlain = codec instanceof IntCodec || codec instanceof FloatCodec;
   }
 
   @Override
@@ -88,7 +95,7 @@ final class ArrayCodec implements TypeCodec {
     }
     int start = sink.length();
     elementType.codec().formatText(elements, row, settings, sink);
-    if (!needsQuotes(sink.array(), start, sink.length())) {
+    if (isPlain || !needsQuotes(sink.array(), start, sink.length())) {
       return;
     }
     byte[] plain = Arrays.copyOfRange(sink.array(), start, sink.length());

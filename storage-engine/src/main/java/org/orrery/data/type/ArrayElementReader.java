@@ -12,7 +12,6 @@ import org.orrery.data.form.Ascii;
  */
 public final class ArrayElementReader {
 
-  private static final int FLAGS_AT = 4;
   private static final int DIMENSION_BYTES = 8;
 
   private ArrayElementReader() {}
@@ -82,7 +81,7 @@ public final class ArrayElementReader {
   }
 
   private static boolean isEven(SqlType stored, byte[] bytes, int start) {
-    return Ascii.readInt(bytes, start + FLAGS_AT) == 0
+    return Ascii.readInt(bytes, start + ArrayValue.FLAGS_AT) == 0
         && stored.variety() == SqlType.Variety.BASE
         && (stored.kind() == PhysicalKind.LONG || stored.kind() == PhysicalKind.DOUBLE);
   }

@@ -12,8 +12,6 @@ import org.orrery.data.form.Ascii;
  */
 public final class ArrayElementWriter {
 
-  private static final int FLAGS_AT = 4;
-  private static final int TYPE_AT = 8;
   private static final int SIZE_AT = 12;
   private static final int LOWER_BOUND_AT = 16;
 
@@ -70,8 +68,8 @@ public final class ArrayElementWriter {
     SqlType stored = elementType.stored();
     if (value.isNull(row)
         || Ascii.readInt(bytes, start) != 1
-        || Ascii.readInt(bytes, start + FLAGS_AT) != 0
-        || Ascii.readInt(bytes, start + TYPE_AT) != stored.oid()) {
+        || Ascii.readInt(bytes, start + ArrayValue.FLAGS_AT) != 0
+        || Ascii.readInt(bytes, start + ArrayValue.TYPE_AT) != stored.oid()) {
       return null;
     }
     int size = Ascii.readInt(bytes, start + SIZE_AT);
@@ -120,7 +118,7 @@ public final class ArrayElementWriter {
   /** Adds an element or a NULL to an array from {@link #begin}. */
   public static void append(SqlType elementType, Vector value, int row, ByteSink array) {
     if (value.isNull(row)) {
-      array.putInt(FLAGS_AT, 1);
+      array.putInt(ArrayValue.FLAGS_AT, 1);
       array.writeInt(-1);
     } else {
       write(elementType.stored(), value, row, array);

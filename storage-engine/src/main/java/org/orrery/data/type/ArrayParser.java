@@ -302,7 +302,8 @@ final class ArrayParser {
   /** The same for an element without quotes. Blanks at its end do not belong to it. */
   private int bare() {
     int from = written;
-    int kept = from;
+    copyPlain();
+    int kept = written;
     boolean hasEscape = false;
     for (byte c = take(); c != delimiter && c != '}'; c = take()) {
       if (c == '{' || c == '"') {
@@ -317,6 +318,21 @@ final class ArrayParser {
         hasNulls && !hasEscape && Ascii.equalsIgnoreCase(contents, from, kept - from, "null");
     written = isNull ? from : kept;
     return isNull ? NULL : kept - from;
+  }
+
+  /** Adds the next bytes to the contents while they can have no special meaning, as digits. */
+  private void copyPlain() {
+    int next = at;
+    int to = written;
+    for (; next < end && isPlain(text[next]); next++) {
+      contents[to++] = text[next];
+    }
+    at = next;
+    written = to;
+  }
+
+  private static boolean isPlain(byte c) {
+    return (c >= '-' && c <= '9') || (c >= 'a' && c <= 'z');
   }
 
   private void skipSpaces() {

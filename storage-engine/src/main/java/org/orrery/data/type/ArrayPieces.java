@@ -12,7 +12,6 @@ import org.orrery.data.form.Ascii;
  */
 public final class ArrayPieces {
 
-  private static final int FLAGS_AT = 4;
   private static final int SIZE_AT = 12;
   private static final int LOWER_BOUND_AT = 16;
   private static final int ELEMENTS_AT = 20;
@@ -77,7 +76,9 @@ public final class ArrayPieces {
   }
 
   private static boolean isPlain(BytesVector arrays, int row) {
-    return !arrays.isNull(row) && intAt(arrays, row, 0) == 1 && intAt(arrays, row, FLAGS_AT) == 0;
+    return !arrays.isNull(row)
+        && intAt(arrays, row, 0) == 1
+        && intAt(arrays, row, ArrayValue.FLAGS_AT) == 0;
   }
 
   private static boolean fits(BytesVector arrays, int row, long size) {

@@ -37,6 +37,14 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   /** The bytes before the sizes and lower bounds of the dimensions. */
   public static final int HEADER_BYTES = 12;
 
+  /** Where an array says whether it has a NULL. */
+  public static final int FLAGS_AT = 4;
+
+  /** Where it has the OID of its elements' type. */
+  public static final int TYPE_AT = 8;
+
+  private static final Vector NO_ELEMENTS = new BytesVector(0);
+
   /** A one-dimensional array from index 1 over the first {@code count} rows of a vector. */
   public static ArrayValue of(SqlType elementType, Vector elements, int count) {
     return count == 0
@@ -83,15 +91,20 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
 
   /** Takes apart an array as it is in memory. */
   public static ArrayValue read(SqlType elementType, byte[] bytes, int offset, int length) {
-    return readFirst(elementType, bytes, offset, length, ELEMENTS_MAX);
+    ArrayValue value = read(elementType.stored(), bytes, offset, length, false, Typmods.NONE);
+    return new ArrayValue(elementType, value.sizes, value.lowerBounds, value.elements);
   }
 
-  /** The same with all dimensions, but only so many of the first elements. */
-  public static ArrayValue readFirst(
-      SqlType elementType, byte[] bytes, int offset, int length, int countMax) {
-    ArrayValue value =
-        read(elementType.stored(), bytes, offset, length, false, Typmods.NONE, countMax);
-    return new ArrayValue(elementType, value.sizes, value.lowerBounds, value.elements);
+  /** The dimensions of an array in memory that begins at {@code offset}, without its elements. */
+  public static ArrayValue shapeOf(SqlType elementType, byte[] bytes, int offset) {
+    int dimensions = Ascii.readInt(bytes, offset);
+    int[] sizes = new int[dimensions];
+    int[] lowerBounds = new int[dimensions];
+    for (int i = 0, at = offset + HEADER_BYTES; i < dimensions; i++, at += 8) {
+      sizes[i] = Ascii.readInt(bytes, at);
+      lowerBounds[i] = Ascii.readInt(bytes, at + 4);
+    }
+    return new ArrayValue(elementType, sizes, lowerBounds, NO_ELEMENTS);
   }
 
   /**
@@ -101,29 +114,24 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
    */
   static ArrayValue readSent(
       SqlType elementType, byte[] bytes, int offset, int length, int typmod) {
-    return read(elementType, bytes, offset, length, true, typmod, ELEMENTS_MAX);
+    return read(elementType, bytes, offset, length, true, typmod);
   }
 
   private static ArrayValue read(
-      SqlType elementType,
-      byte[] bytes,
-      int offset,
-      int length,
-      boolean isSent,
-      int typmod,
-      int countMax) {
+      SqlType elementType, byte[] bytes, int offset, int length, boolean isSent, int typmod) {
     int end = offset + length;
-    int allCount = checkHeader(elementType, bytes, offset, length, isSent);
-    int count = Math.min(allCount, countMax);
-    int dimensions = Ascii.readInt(bytes, offset);
-    int[] sizes = new int[dimensions];
-    int[] lowerBounds = new int[dimensions];
-    int at = offset + HEADER_BYTES;
-    for (int i = 0; i < dimensions; i++, at += 8) {
-      sizes[i] = Ascii.readInt(bytes, at);
-      lowerBounds[i] = Ascii.readInt(bytes, at + 4);
-    }
+    int count = checkHeader(elementType, bytes, offset, length, isSent);
+    ArrayValue shape = shapeOf(elementType, bytes, offset);
+    int at = ArrayElementReader.first(bytes, offset);
     Vector elements = Vector.allocate(elementType.kind(), count);
+    NumberElements numbers = NumberElements.of(elementType.oid());
+    // A timestamp that a client sends is checked and rounded.
+    if (numbers != null
+        && !(isSent && numbers == NumberElements.TIMESTAMP)
+        && numbers.fill(bytes, at, end, count)) {
+      numbers.read(bytes, at, numbers.stride(), elements, 0, count);
+      return new ArrayValue(elementType, shape.sizes, shape.lowerBounds, elements);
+    }
     for (int i = 0; i < count; i++) {
       if (end - at < 4) {
         throw TypeErrors.insufficientData();
@@ -143,10 +151,10 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
         at += size;
       }
     }
-    if (at != end && count == allCount) {
+    if (at != end) {
       throw TypeErrors.badBinary();
     }
-    return new ArrayValue(elementType, sizes, lowerBounds, elements);
+    return new ArrayValue(elementType, shape.sizes, shape.lowerBounds, elements);
   }
 
   /** Checks everything before the elements and counts them. */
@@ -226,6 +234,9 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
 
   /** Number of elements in all dimensions. */
   public int count() {
+    if (sizes.length == 1) {
+      return sizes[0];
+    }
     int count = sizes.length == 0 ? 0 : 1;
     for (int size : sizes) {
       count *= size;
@@ -276,10 +287,17 @@ public record ArrayValue(SqlType elementType, int[] sizes, int[] lowerBounds, Ve
   private void write(SqlType writtenType, ElementWriter writer, ByteSink sink) {
     int count = count();
     boolean hasNulls = false;
-    for (int i = 0; i < count && !hasNulls; i++) {
+    for (int i = 0; elements.mayHaveNulls() && i < count && !hasNulls; i++) {
       hasNulls = elements.isNull(i);
     }
     writeHeader(writtenType, hasNulls, sink);
+    NumberElements numbers = hasNulls || count == 0 ? null : NumberElements.of(writtenType.oid());
+    if (numbers != null) {
+      sink.ensure(count * numbers.stride());
+      numbers.write(elements, 0, count, sink.array(), sink.length(), numbers.stride());
+      sink.advance(count * numbers.stride());
+      return;
+    }
     for (int i = 0; i < count; i++) {
       if (elements.isNull(i)) {
         sink.writeInt(-1);

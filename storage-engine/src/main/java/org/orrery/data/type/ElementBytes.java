@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.form.Ascii;
 
@@ -12,11 +13,9 @@ import org.orrery.data.form.Ascii;
  * are. See {@link ArrayValue} for the form in memory.
  */
 public final class ElementBytes {
-  private static final int FLAGS_AT = 4;
 
   private static final List<SqlType> TEXTS = List.of(BuiltinTypes.TEXT, BuiltinTypes.VARCHAR);
 
-  /** Each holds the values of those before it. */
   private static final List<SqlType> INTEGERS =
       List.of(BuiltinTypes.INT2, BuiltinTypes.INT4, BuiltinTypes.INT8);
 
@@ -36,7 +35,7 @@ public final class ElementBytes {
     SqlType value = valueType.stored();
     SqlType element = elementType.stored();
     if (INTEGERS.contains(value)) {
-      return INTEGERS.indexOf(value) <= INTEGERS.indexOf(element);
+      return INTEGERS.contains(element);
     }
     return TEXTS.contains(value)
         ? TEXTS.contains(element)
@@ -51,7 +50,7 @@ public final class ElementBytes {
   /** Whether an element of a row's array is NULL. */
   public static boolean hasNull(BytesVector arrays, int row) {
     byte[] bytes = arrays.data();
-    if (Ascii.readInt(bytes, arrays.offsets()[row] + FLAGS_AT) == 0) {
+    if (Ascii.readInt(bytes, arrays.offsets()[row] + ArrayValue.FLAGS_AT) == 0) {
       return false;
     }
     for (int at = start(arrays, row), end = end(arrays, row); at < end; at = next(bytes, at)) {
@@ -69,13 +68,27 @@ public final class ElementBytes {
    */
   public static boolean has(
       SqlType elementType, BytesVector arrays, Vector values, int row, ByteSink scratch) {
+    SqlType stored = elementType.stored();
+    if (values instanceof LongVector integers && !fits(integers.getLong(row), stored)) {
+      return false;
+    }
     scratch.truncate(0);
-    RecordValue.writeStored(elementType.stored(), values, row, scratch);
+    RecordValue.writeStored(stored, values, row, scratch);
     return has(arrays, row, scratch.array(), 0, scratch.length());
+  }
+
+  private static boolean fits(long value, SqlType type) {
+    return type == BuiltinTypes.INT2
+        ? value == (short) value
+        : type != BuiltinTypes.INT4 || value == (int) value;
   }
 
   private static boolean has(BytesVector arrays, int row, byte[] value, int from, int length) {
     byte[] bytes = arrays.data();
+    NumberElements numbers = NumberElements.in(bytes, arrays.offsets()[row]);
+    if (numbers != null) {
+      return numbers.has(bytes, start(arrays, row), end(arrays, row), value, from);
+    }
     for (int at = start(arrays, row), end = end(arrays, row); at < end; at = next(bytes, at)) {
       if (Ascii.readInt(bytes, at) == length
           && Arrays.equals(bytes, at + 4, at + 4 + length, value, from, from + length)) {

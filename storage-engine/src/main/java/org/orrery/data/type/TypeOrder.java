@@ -1,7 +1,6 @@
 package org.orrery.data.type;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.data.BytesVector;
@@ -10,7 +9,6 @@ import org.orrery.data.PhysicalKind;
 import org.orrery.data.PlainOrder;
 import org.orrery.data.Vector;
 import org.orrery.data.cube.Cube;
-import org.orrery.data.form.Ascii;
 import org.orrery.data.hstore.HstoreCursor;
 import org.orrery.data.json.JsonOrder;
 import org.orrery.data.text.CharacterTypes;
@@ -64,12 +62,7 @@ public final class TypeOrder {
     }
     SqlType element = type.element();
     if (type.isArray() && element != null) {
-      // Elements behind the end of the shorter array do not count.
-      int count =
-          Math.min(
-              ArrayValue.count(left.data(), left.offsets()[rowA]),
-              ArrayValue.count(right.data(), right.offsets()[rowB]));
-      return compare(array(element, left, rowA, count), array(element, right, rowB, count));
+      return ArrayOrder.compare(element, left, rowA, right, rowB);
     }
     if (type == BuiltinTypes.BPCHAR) {
       return CharacterTypes.comparePadded(left, rowA, right, rowB);
@@ -101,20 +94,6 @@ public final class TypeOrder {
     };
   }
 
-  /** An array says itself of which built-in type its elements are. */
-  private static ArrayValue array(SqlType element, BytesVector source, int row, int countMax) {
-    SqlType told =
-        element.isDefined()
-            ? element
-            : BuiltinTypes.find(Ascii.readInt(source.data(), source.offsets()[row] + 8));
-    return ArrayValue.readFirst(
-        told == null ? element : told,
-        source.data(),
-        source.offsets()[row],
-        source.lengths()[row],
-        countMax);
-  }
-
   /** Orders two times with zones: by the time in UTC, then by the zone. */
   private static int compareZoned(BytesVector a, int rowA, BytesVector b, int rowB) {
     var left = ByteBuffer.wrap(a.data(), a.offsets()[rowA], 12).slice();
@@ -124,26 +103,6 @@ public final class TypeOrder {
             left.getLong(0) + left.getInt(8) * SECOND_MICROS,
             right.getLong(0) + right.getInt(8) * SECOND_MICROS);
     return order == 0 ? Integer.compare(left.getInt(8), right.getInt(8)) : order;
-  }
-
-  /** Orders two arrays: by elements, NULL last, then by length and dimensions. */
-  public static int compare(ArrayValue a, ArrayValue b) {
-    int countA = a.count();
-    int countB = b.count();
-    for (int i = 0; i < Math.min(countA, countB); i++) {
-      int order = compareNullable(a.elementType(), a.elements(), b.elements(), i);
-      if (order != 0) {
-        return order;
-      }
-    }
-    if (countA != countB) {
-      return Integer.compare(countA, countB);
-    }
-    if (a.dimensions() != b.dimensions()) {
-      return Integer.compare(a.dimensions(), b.dimensions());
-    }
-    int order = Arrays.compare(a.sizes(), b.sizes());
-    return order == 0 ? Arrays.compare(a.lowerBounds(), b.lowerBounds()) : order;
   }
 
   static int compareNullable(SqlType type, Vector a, Vector b, int row) {

@@ -14,7 +14,7 @@ public enum BlockCodec {
   RAW(4),
   /** A dictionary and codes. */
   DICT(5),
-  /** One zstd frame of all values. */
+  /** Strings in frames, of zstd or of the numbers in arrays. */
   ZSTD(6),
   /** Frame of reference over the distances from a straight line. */
   LINEAR_FOR(7),

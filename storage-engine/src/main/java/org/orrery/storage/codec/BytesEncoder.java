@@ -60,6 +60,12 @@ final class BytesEncoder {
   /** A dictionary is far quicker to read, so it may be larger than a frame by this part. */
   private static final int DICT_BONUS_DIVISOR = 16;
 
+  /** Numbers are quicker to unpack, so zstd must get below so many hundredths of their bytes. */
+  private static final int ZSTD_PERCENT_MAX = 90;
+
+  /** A longer value keeps the frame that it comes with: looking into it takes too much heap. */
+  private static final int REPACKED_BYTES_MAX = 16 << 20;
+
   private final IntegerEncoder integers;
   private final CRC32C crc = new CRC32C();
   private final BlockDictionary dictionary = new BlockDictionary();
@@ -71,6 +77,14 @@ final class BytesEncoder {
 
   /** See {@link ColumnEncoder#setLookedUp}. */
   boolean isLookedUp;
+
+  /** See {@link ColumnEncoder#setDense}. */
+  boolean isDense;
+
+  private @Nullable NumberFrameEncoder numbers;
+
+  /** Whether the long values of this block that are still packed may be arrays of numbers. */
+  private boolean mayHaveArrays;
 
   BytesEncoder(IntegerEncoder integers) {
     this.integers = integers;
@@ -201,7 +215,7 @@ final class BytesEncoder {
       target.putVarint(total);
       int lengthAt = target.size();
       target.putInt(0);
-      int written = compress(gathered, 0, total, target);
+      int written = pack(gathered, 0, 0, rows, total, target);
       if (written < total) {
         target.setInt(lengthAt, written);
         return BlockCodec.ZSTD;
@@ -212,6 +226,56 @@ final class BytesEncoder {
     integers.encode(lengths, rows, target);
     target.putBytes(gathered, 0, total);
     return BlockCodec.RAW;
+  }
+
+  /** Appends a frame with the values of rows [first, end), and returns its length. */
+  private int pack(byte[] source, int offset, int first, int end, int total, EncodeBuffer target) {
+    int start = target.size();
+    boolean hasNumbers = writeNumbers(source, offset, first, end, total, target);
+    int trial = target.size();
+    int _ = compress(source, offset, total, target);
+    if (hasNumbers) {
+      boolean _ = target.keepSmaller(start, trial, ZSTD_PERCENT_MAX);
+    }
+    return target.size() - start;
+  }
+
+  /** Appends a frame of numbers, if the values of rows [first, end) can have one. */
+  private boolean writeNumbers(
+      byte[] source, int offset, int first, int end, int total, EncodeBuffer target) {
+    if (!isDense || !NumberFrameEncoder.beginsAsArray(source, offset, total)) {
+      return false;
+    }
+    numbers = numbers == null ? new NumberFrameEncoder() : numbers;
+    return numbers.encode(source, offset, lengths, first, end, target);
+  }
+
+  /** Appends the frame that a row brings along, or a frame of numbers in its place. */
+  private int repack(StringFrame frame, int row, EncodeBuffer target) {
+    int length = frame.length();
+    if (mayHaveArrays && !frame.isOfNumbers() && length <= REPACKED_BYTES_MAX) {
+      makeRoom(length);
+      frame.unpack(gathered, 0);
+      mayHaveArrays = NumberFrameEncoder.beginsAsArray(gathered, 0, length);
+      int start = target.size();
+      if (writeNumbers(gathered, 0, row, row + 1, length, target)) {
+        int size = target.size() - start;
+        if (size < length && (long) size * ZSTD_PERCENT_MAX < 100L * frame.size()) {
+          return size;
+        }
+        target.truncate(start);
+      }
+    }
+    return frame.writeTo(target);
+  }
+
+  /** Whether no value has an odd length, which no array of numbers has. */
+  private boolean areLengthsEven(int rows) {
+    long bits = 0;
+    for (int i = 0; i < rows; i++) {
+      bits |= lengths[i];
+    }
+    return (bits & 1) == 0;
   }
 
   /** Appends a zstd frame and returns its length. */
@@ -238,6 +302,7 @@ final class BytesEncoder {
     integers.encode(lengths, rows, target);
     // A buffer that doubles would hold a block of long values several times.
     target.reserve(packedFrameBytes(vector, from, rows));
+    mayHaveArrays = isDense && areLengthsEven(rows);
     int start = target.size();
     int count = 0;
     int first = 0;
@@ -285,7 +350,7 @@ final class BytesEncoder {
     boolean isOneValue = end - first == 1 && total > 0;
     PackedBytes packed = isOneValue ? vector.packed(from + first) : null;
     if (packed != null && packed.detached() instanceof StringFrame frame) {
-      return frame.writeTo(frames);
+      return repack(frame, first, frames);
     }
     byte[] source;
     int offset = 0;
@@ -297,7 +362,7 @@ final class BytesEncoder {
       source = gathered;
     }
     int start = frames.size();
-    int written = total < ZSTD_BYTES_MIN ? total : compress(source, offset, total, frames);
+    int written = total < ZSTD_BYTES_MIN ? total : pack(source, offset, first, end, total, frames);
     if (written < total) {
       return written;
     }
@@ -315,11 +380,15 @@ final class BytesEncoder {
     return gaps == 0;
   }
 
-  private void gather(
-      BytesVector vector, int from, int first, int end, long @Nullable [] nulls, int total) {
+  private void makeRoom(int total) {
     if (gathered.length < total) {
       gathered = new byte[Math.max(total, gathered.length * 2)];
     }
+  }
+
+  private void gather(
+      BytesVector vector, int from, int first, int end, long @Nullable [] nulls, int total) {
+    makeRoom(total);
     if (nulls == null && !vector.hasPacked() && areAdjacent(vector.offsets(), from, first, end)) {
       System.arraycopy(vector.data(), vector.offsets()[from + first], gathered, 0, total);
       return;

@@ -82,6 +82,11 @@ public final class ColumnDecoder {
     cursor.open(source, offset, length);
   }
 
+  /** Where the next block begins, for bytes that lie between blocks. */
+  DecodeCursor cursor() {
+    return cursor;
+  }
+
   /** Goes to a block of a source that reads only the wanted parts, on demand. */
   public void open(RemoteBytes source, long offset, long length) {
     cursor.open(source, offset, length);

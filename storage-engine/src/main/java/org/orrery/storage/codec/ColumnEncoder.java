@@ -61,6 +61,12 @@ import org.orrery.data.WideDecimal;
  * integers u8 6 DICTIONARY: varint n, integers (n values), integers (codes)
  *          u8 7 CHANGES: ceil(rows / 8) bytes of bits, set = differs from the row before,
  *                integers (the values of the first row and of these rows)
+ * BYTES    in the place of a zstd frame, for values that are empty or arrays of numbers:
+ *          u8 1, varint OID of the elements' type, u8 order, LONG block (each array's dimensions),
+ *          for each dimension two LONG blocks (sizes, lower bounds; 1 where an array lacks it),
+ *          LONG or DOUBLE blocks with all elements. Order 0 is array by array. Order 1 is the
+ *          first element of each array, then the second. A long value keeps such a frame
+ *          when it goes on into another block
  * </pre>
  *
  * Packed words are {@link BitPack32}'s for widths up to 32, else {@link BitPack64}'s. A NULL's slot
@@ -114,6 +120,7 @@ public final class ColumnEncoder {
    */
   public void setDense(boolean isWanted) {
     isDense = isWanted;
+    bytes.isDense = isWanted;
   }
 
   /** Null unless a block of so many rows is dense. */

@@ -22,7 +22,7 @@ final class StringFrame implements PackedBytes {
    */
   private static final Queue<ZstdDecompressCtx> IDLE_CONTEXTS = new ArrayBlockingQueue<>(16);
 
-  /** A zstd frame, or the string itself when that is no longer. */
+  /** A frame of zstd or of numbers, or the string itself when that is no longer. */
   private final byte[] frame;
 
   private final int length;
@@ -64,8 +64,21 @@ final class StringFrame implements PackedBytes {
     return frame.length;
   }
 
-  /** Decompresses a zstd frame of {@code size} bytes that holds {@code total} bytes. */
+  /** Whether the string is held as the numbers of an array. */
+  boolean isOfNumbers() {
+    return frame.length != length && isOfNumbers(frame, frame.length);
+  }
+
+  private static boolean isOfNumbers(byte[] frame, int size) {
+    return size > 0 && frame[0] == FramedArrays.MARK;
+  }
+
+  /** Decompresses a frame of {@code size} bytes that holds {@code total} bytes. */
   static void decompress(byte[] frame, int size, byte[] target, int at, int total) {
+    if (isOfNumbers(frame, size)) {
+      NumberFrameDecoder.unpack(frame, size, target, at, total);
+      return;
+    }
     ZstdDecompressCtx idle = IDLE_CONTEXTS.poll();
     ZstdDecompressCtx context = idle == null ? new ZstdDecompressCtx() : idle;
     try {

@@ -1,7 +1,7 @@
 package org.orrery.storage.segment;
 
 /**
- * The segment file, version 3.1: name {@code *.oseg}, little-endian, written once and never
+ * The segment file, version 4.1: name {@code *.oseg}, little-endian, written once and never
  * changed.
  *
  * <pre>
@@ -38,10 +38,10 @@ package org.orrery.storage.segment;
  * are not padded to pages: with 3 bits a value that would cost 8 % of the file.
  *
  * <p>A reader skips unknown sections unless they are required and refuses an unknown major version.
- * Versions 1 and 2 have the same layout with fewer codecs: only version 3 has dense blocks. Indexes
- * are written as version 2, and so are segments while a cluster has an older node. Writers of minor
- * version 0 sorted NULL as the greatest long, such as an infinite time. Where a key column reaches
- * that value, such a file counts as unsorted.
+ * Earlier versions have the same layout with fewer codecs: dense blocks begin with version 3, and
+ * frames of numbers with version 4. Indexes are written as version 2, and so are segments while a
+ * cluster has an older node. Writers of minor version 0 sorted NULL as the greatest long, such as
+ * an infinite time. Where a key column reaches that value, such a file counts as unsorted.
  */
 public final class SegmentFormat {
 
@@ -65,7 +65,7 @@ public final class SegmentFormat {
 
   static final long MAGIC = 0x31474553_5952524FL;
   static final long TRAILER_MAGIC = 0x4F525259_53454731L;
-  static final int MAJOR = 3;
+  static final int MAJOR = 4;
   static final int MAJOR_NOT_DENSE = 2;
   static final int MAJOR_OLDEST = 1;
   static final int MINOR = 1;

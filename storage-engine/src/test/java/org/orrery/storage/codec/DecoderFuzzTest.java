@@ -16,6 +16,7 @@ import org.orrery.data.Numeric;
 import org.orrery.data.NumericVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
+import org.orrery.data.type.SqlType;
 
 class DecoderFuzzTest {
 
@@ -36,6 +37,10 @@ class DecoderFuzzTest {
     Vector two = SampleSeries.SINGLE_DECIMALS.draw(400, 500, random);
     BlockRows.copy(SampleSeries.SHARE_OF_A_TOTAL.draw(200, 500, random), 0, two, 200, 200);
     seeds.add(dense(two, true));
+    for (SqlType type : NumberFramesTest.TYPES) {
+      seeds.add(dense(NumberFramesTest.readings(type, 40, 5, random), false));
+      seeds.add(dense(NumberFramesTest.waves(type, 4, 70, random), false));
+    }
     Fuzzer.run(DecoderFuzz.class, seeds);
   }
 

@@ -2,10 +2,12 @@ package org.orrery.sql.exec.eval;
 
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.function.ScalarKernel;
+import org.orrery.storage.kernel.NullKernels;
 
 /** Comparison of one value with many, for ANY and ALL. */
 final class QuantifiedComparison {
@@ -34,22 +36,24 @@ final class QuantifiedComparison {
       return null;
     }
     Vector repeated = Vector.allocate(operandType.kind(), count);
-    var present = new int[count];
-    int presentCount = 0;
-    for (int i = 0; i < count; i++) {
-      if (!isStrict || !candidates.isNull(i)) {
-        repeated.copyFrom(operands, row, i);
-        present[presentCount++] = i;
-      }
+    repeated.copyFrom(operands, row, 0);
+    Runs.repeat(repeated, 0, count);
+    int[] present = null;
+    int presentCount = count;
+    long[] nulls = candidates.nulls();
+    if (isStrict && nulls != null) {
+      present = new int[count];
+      presentCount = NullKernels.select(nulls, false, null, count, present);
     }
     var holds = new LongVector(count);
     kernel.evaluate(context, new Vector[] {repeated, candidates}, present, presentCount, holds);
     long deciding = isAll ? 0 : 1;
     boolean isUnknown = presentCount < count;
     for (int i = 0; i < presentCount; i++) {
-      if (holds.isNull(present[i])) {
+      int at = present == null ? i : present[i];
+      if (holds.isNull(at)) {
         isUnknown = true;
-      } else if (holds.getLong(present[i]) == deciding) {
+      } else if (holds.getLong(at) == deciding) {
         return deciding;
       }
     }

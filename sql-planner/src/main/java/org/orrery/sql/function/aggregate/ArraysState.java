@@ -1,14 +1,16 @@
 package org.orrery.sql.function.aggregate;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
+import org.orrery.data.type.ArrayElementReader;
 import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.ElementBytes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.aggregate.StateAccumulator.State;
 import org.orrery.sql.function.kernel.Errors;
@@ -17,8 +19,13 @@ import org.orrery.sql.function.kernel.Errors;
 public final class ArraysState implements State {
 
   private final SqlType elementType;
-  private final List<ArrayValue> arrays = new ArrayList<>();
-  private long retained;
+
+  /** The elements of all arrays, as they lie in these. */
+  private final ByteSink elements = new ByteSink(0);
+
+  private @Nullable ArrayValue shape;
+  private int arrayCount;
+  private boolean hasNulls;
 
   ArraysState(SqlType arrayType) {
     this.elementType = Objects.requireNonNull(arrayType.element());
@@ -44,43 +51,38 @@ public final class ArraysState implements State {
       throw OrreryException.of(SqlState.NULL_VALUE_NOT_ALLOWED, "cannot accumulate null arrays");
     }
     var source = (BytesVector) arguments[0];
-    ArrayValue array = ArrayValue.read(elementType, source, row);
-    if (arrays.isEmpty() && array.dimensions() == 0) {
+    byte[] bytes = source.data();
+    int start = source.offsets()[row];
+    ArrayValue array = ArrayValue.shapeOf(elementType, bytes, start);
+    if (shape == null && array.dimensions() == 0) {
       throw Errors.badSubscript("cannot accumulate empty arrays");
     }
-    add(array);
-    retained += 64 + source.lengths()[row];
-  }
-
-  private void add(ArrayValue array) {
-    ArrayValue first = arrays.isEmpty() ? array : arrays.getFirst();
-    if (!Arrays.equals(first.sizes(), array.sizes())
-        || !Arrays.equals(first.lowerBounds(), array.lowerBounds())) {
+    shape = shape == null ? array : shape;
+    if (!Arrays.equals(shape.sizes(), array.sizes())
+        || !Arrays.equals(shape.lowerBounds(), array.lowerBounds())) {
       throw Errors.badSubscript("cannot accumulate arrays of different dimensionality");
     }
-    arrays.add(array);
+    ArrayValue.checkCount((arrayCount + 1L) * array.count());
+    int first = ArrayElementReader.first(bytes, start);
+    elements.writeBytes(bytes, first, start + source.lengths()[row] - first);
+    hasNulls |= ElementBytes.hasNull(source, row);
+    arrayCount++;
   }
 
   @Override
   public void result(Vector target, int row) {
-    if (arrays.isEmpty()) {
+    if (shape == null) {
       target.setNull(row);
       return;
     }
-    ArrayValue first = arrays.getFirst();
-    int each = first.count();
-    Vector elements = Vector.allocate(elementType.kind(), each * arrays.size());
-    for (int i = 0; i < arrays.size(); i++) {
-      for (int element = 0; element < each; element++) {
-        elements.copyFrom(arrays.get(i).elements(), element, i * each + element);
-      }
-    }
-    new ArrayValue(
-            elementType,
-            withFirst(arrays.size(), first.sizes()),
-            withFirst(1, first.lowerBounds()),
-            elements)
-        .store((BytesVector) target, row);
+    var array = new ByteSink(64);
+    int[] sizes = withFirst(arrayCount, shape.sizes());
+    new ArrayValue(elementType, sizes, withFirst(1, shape.lowerBounds()), shape.elements())
+        .writeHeader(array);
+    array.putInt(ArrayValue.FLAGS_AT, hasNulls ? 1 : 0);
+    array.writeBytes(elements.array(), 0, elements.length());
+    target.setNotNull(row);
+    ((BytesVector) target).setBytes(row, array);
   }
 
   private static int[] withFirst(int value, int[] rest) {
@@ -92,6 +94,6 @@ public final class ArraysState implements State {
 
   @Override
   public long retainedBytes() {
-    return retained;
+    return 128L + elements.array().length;
   }
 }

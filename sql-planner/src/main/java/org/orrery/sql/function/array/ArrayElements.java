@@ -16,8 +16,6 @@ import org.orrery.data.type.TypeOrder;
 /** Reads arrays whose element type is only known from their bytes, and orders elements. */
 public final class ArrayElements {
 
-  private static final int ELEMENT_TYPE_AT = 8;
-
   private ArrayElements() {}
 
   /** Takes apart the array of a row that is not NULL. */
@@ -28,7 +26,7 @@ public final class ArrayElements {
 
   /** The type that the elements of a row's array are stored as, which is often {@code likely}. */
   public static SqlType typeOf(BytesVector arrays, int row, SqlType likely) {
-    int oid = intAt(arrays, row, ELEMENT_TYPE_AT);
+    int oid = intAt(arrays, row, ArrayValue.TYPE_AT);
     SqlType type = oid == likely.oid() ? likely : BuiltinTypes.find(oid);
     if (type == null) {
       throw Invariant.broken("an array of an unknown element type");

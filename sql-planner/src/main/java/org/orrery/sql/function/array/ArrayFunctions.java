@@ -14,6 +14,7 @@ import org.orrery.base.error.SqlState;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayElementWriter;
 import org.orrery.data.type.ArrayPieces;
@@ -84,7 +85,9 @@ public final class ArrayFunctions {
     to.scalar(
         Kernels.toText(
             (_, a, row) -> {
-              ArrayValue array = read(a, 0, row);
+              var arrays = (BytesVector) a[0];
+              ArrayValue array =
+                  ArrayValue.shapeOf(BuiltinTypes.TEXT, arrays.data(), arrays.offsets()[row]);
               var text = new StringBuilder();
               for (int i = 0; i < array.dimensions(); i++) {
                 int low = array.lowerBounds()[i];
@@ -258,9 +261,9 @@ public final class ArrayFunctions {
     int count = 0;
     for (int i = 0; i < array.count(); i++) {
       if (!ArrayElements.isSame(array, i, a[1], row)) {
-        elements.set(count++, array.elements().get(i));
+        elements.copyFrom(array.elements(), i, count++);
       } else if (!isRemoval) {
-        elements.set(count++, a[2].get(row));
+        elements.copyFrom(a[2], row, count++);
       }
     }
     int[] sizes = isRemoval ? new int[] {count} : array.sizes();
@@ -288,8 +291,9 @@ public final class ArrayFunctions {
     }
     long count = count(sizes, bounds);
     Vector elements = Vector.allocate(type.kind(), (int) count);
-    for (int i = 0; i < count; i++) {
-      elements.copyFrom(a[0], row, i);
+    if (count > 0) {
+      elements.copyFrom(a[0], row, 0);
+      Runs.repeat(elements, 0, (int) count);
     }
     new ArrayValue(type, count == 0 ? new int[0] : sizes, bounds, elements)
         .store((BytesVector) result, row);

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.data.BytesVector;
 import org.orrery.data.LongVector;
 import org.orrery.data.type.ArrayValue;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.RangeValue;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.function.Bindings;
@@ -24,10 +25,10 @@ final class ArraySets {
     to.set(new Unnest(), "unnest(anyarray)");
     to.set(ArraySets::ranges, "unnest(anymultirange)");
     to.set(
-        (context, a, _) -> subscripts(context, array(a), number(a[1]), false),
+        (context, a, _) -> subscripts(context, shape(a), number(a[1]), false),
         "generate_subscripts(anyarray,int4)");
     to.set(
-        (context, a, _) -> subscripts(context, array(a), number(a[1]), number(a[2]) != 0),
+        (context, a, _) -> subscripts(context, shape(a), number(a[1]), number(a[2]) != 0),
         "generate_subscripts(anyarray,int4,bool)");
     to.set((context, a, _) -> parts(context, a, null), "string_to_table(text,text)");
     to.set((context, a, _) -> parts(context, a, a[2]), "string_to_table(text,text,text)");
@@ -51,6 +52,10 @@ final class ArraySets {
     var vector = new BytesVector(1);
     vector.setBytes(0, bytes, 0, bytes.length);
     return ArrayElements.read(vector, 0);
+  }
+
+  private static ArrayValue shape(@Nullable Object[] arguments) {
+    return ArrayValue.shapeOf(BuiltinTypes.TEXT, (byte[]) Objects.requireNonNull(arguments[0]), 0);
   }
 
   private static long number(@Nullable Object argument) {
