@@ -14,6 +14,11 @@ SELECT count(to_tsvector('english', repeat('cats running ', 8000) || i)) FROM ge
 SELECT count(ts_rank_cd(document, to_tsquery('simple', 'w:* & missing' || i)))
 FROM words, generate_series(1, 1000) i;
 --> ERROR | 57014 | canceling statement due to statement timeout
+SELECT count(array_fill(2.5, ARRAY[200000 + i])) FROM generate_series(1, 1000) i;
+--> ERROR | 57014 | canceling statement due to statement timeout
+SELECT count(path(polygon(400, circle(point(i, 0), 9))) <-> path(polygon(400, circle(point(0, 50), 9))))
+FROM generate_series(1, 1000) i;
+--> ERROR | 57014 | canceling statement due to statement timeout
 RESET statement_timeout;
 -- Long values go other ways than short ones.
 SELECT gcd(7::numeric ^ 4000 * 6, -(7::numeric ^ 3500) * 3 ^ 2::numeric) = 7::numeric ^ 3500 * 3 AS long_gcd,

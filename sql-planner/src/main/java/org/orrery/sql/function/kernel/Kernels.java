@@ -181,12 +181,14 @@ public final class Kernels {
   /** A function of two arguments, each of which is read once for all rows that share its bytes. */
   public static <A, B> ScalarKernel pairs(
       Preparation<A> first, Preparation<B> second, PairFunction<A, B> function) {
-    return (_, arguments, selection, count, result) -> {
+    return (context, arguments, selection, count, result) -> {
       var left = new SharedArgument<>(0, first);
       var right = new SharedArgument<>(1, second);
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         function.apply(left.of(arguments, row), right.of(arguments, row), row, result);
+        CancelCheck.ifLong(context, arguments[0], row);
+        CancelCheck.ifLong(context, arguments[1], row);
       }
     };
   }
@@ -238,6 +240,7 @@ public final class Kernels {
         sink.truncate(0);
         if (function.write(context, arguments, row, sink)) {
           ((BytesVector) result).setBytes(row, sink);
+          CancelCheck.ifLong(context, result, row);
         } else {
           result.setNull(row);
         }

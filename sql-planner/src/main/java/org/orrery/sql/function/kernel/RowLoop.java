@@ -40,6 +40,7 @@ interface RowLoop<F> {
       for (int i = 0; i < count; i++) {
         int row = selection == null ? i : selection[i];
         function.evaluate(context, arguments, row, result);
+        CancelCheck.ifLong(context, result, row);
       }
     }
   }

@@ -8,9 +8,9 @@ import static org.orrery.sql.function.kernel.Kernels.textAt;
 import java.util.function.IntUnaryOperator;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
-import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
+import org.orrery.data.Vector;
 import org.orrery.data.form.QuotedNames;
 import org.orrery.data.text.CharacterTypes;
 import org.orrery.data.text.CodePoints;
@@ -131,16 +131,7 @@ public final class TextFunctions {
               return true;
             }),
         "translate(text,text,text)");
-    to.scalar(
-        Kernels.toText(
-            (_, a, row) -> {
-              String text = textAt(a, 0, row);
-              int times = Math.max(0, intAt(a, 1, row));
-              long length = (long) text.length() * times;
-              checkLength(length);
-              return HeapGuard.allocate(2 * length, () -> text.repeat(times));
-            }),
-        "repeat(text,int4)");
+    to.scalar(Kernels.toBytes(TextFunctions::repeat), "repeat(text,int4)");
     to.scalar(
         Kernels.toText((_, a, row) -> new StringBuilder(textAt(a, 0, row)).reverse().toString()),
         "reverse(text)");
@@ -230,5 +221,19 @@ public final class TextFunctions {
           code);
     }
     return Character.toString(code);
+  }
+
+  private static boolean repeat(EvaluationContext context, Vector[] a, int row, ByteSink sink) {
+    var texts = (BytesVector) a[0];
+    long length = (long) texts.lengths()[row] * Math.max(0, intAt(a, 1, row));
+    checkLength(length);
+    if (length > 0) {
+      sink.ensure((int) length);
+      texts.writeTo(row, sink);
+    }
+    while (sink.length() < length) {
+      sink.writeBytes(sink.array(), 0, (int) Math.min(sink.length(), length - sink.length()));
+    }
+    return true;
   }
 }
