@@ -139,7 +139,7 @@ public final class Binder {
 
     return new BoundStatement(
         kind,
-        Spools.inlineSingle(analysis, withWrites(analysis, rel)),
+        Spools.decided(analysis, withWrites(analysis, rel)),
         Each.mapped(columns, Target::described),
         analysis.parameters.finish(),
         analysis.dependencies,

@@ -123,6 +123,9 @@ public final class Analysis {
   /** How the computed entries of select lists were written. */
   public final IdentityHashMap<Bound, Expression> writtenTargets = new IdentityHashMap<>(4);
 
+  /** Whether a function in FROM, or one of its arguments, is volatile. */
+  public boolean hasVolatileInFrom;
+
   /** Shared results that stay shared however often they are referred to. */
   public final Set<Integer> materialized = new HashSet<>();
 

@@ -9,6 +9,7 @@ import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.FunctionScanRel;
@@ -28,6 +29,7 @@ import org.orrery.sql.bind.analysis.ResolvedCall;
 import org.orrery.sql.bind.analysis.Scope;
 import org.orrery.sql.bind.analysis.Target;
 import org.orrery.sql.bind.analysis.TypeResolver;
+import org.orrery.sql.bind.analysis.Volatility;
 import org.orrery.sql.bind.expression.ExpressionBinder;
 import org.orrery.sql.bind.expression.XmlBinder;
 import org.orrery.sql.catalog.ColumnCollations;
@@ -408,6 +410,7 @@ final class FunctionTableBinder {
       }
       return Relations.project(Relations.oneRow(analysis), expressions, unique);
     }
+    analysis.hasVolatileInFrom |= Each.any(calls, Volatility::isVolatile);
     return new FunctionScanRel(
         analysis.cluster,
         calls,
