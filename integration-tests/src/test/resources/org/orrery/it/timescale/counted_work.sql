@@ -944,3 +944,29 @@ SELECT answer, rows_read FROM work_of($$SELECT count(*) FROM exported WHERE ctid
 SELECT answer FROM work_of($$SELECT count(*) FROM exported WHERE ctid < '(100,0)' OR ctid >= '(100,0)'$$, 'exported');
 --> (answer text)
 --> {(5000)}
+
+-- A subquery that looks for the outer row among the elements of arrays and documents reads their table once for all.
+CREATE TABLE articles AS
+  SELECT g AS id, g % 3 AS kind, ARRAY[g % 250, g % 7] AS refs, jsonb_build_array(jsonb_build_object('ref', g % 200)) AS items
+  FROM generate_series(1, 5000) g;
+--> 5000 rows
+SELECT answer, scans < 20 AS few FROM unnest(ARRAY[
+  'SELECT count(*) FROM parents p WHERE NOT EXISTS (SELECT FROM articles, unnest(refs) r WHERE r = p.id)',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM articles, unnest(refs) r WHERE r = p.id AND kind > p.id % 3)',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM articles, jsonb_array_elements(items) e WHERE (e ->> ''ref'')::int = p.id)',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM articles, unnest(refs) r, unnest(refs) s WHERE r = p.id AND s < p.up)',
+  'SELECT count(*) FROM parents p WHERE EXISTS (SELECT FROM articles, LATERAL (SELECT unnest(refs) r) u WHERE r = p.id)',
+  'SELECT sum((SELECT count(*) FROM articles, unnest(refs) r WHERE r = p.id)) FROM parents p']) query, work_of(query, 'articles');
+--> (answer text, few bool)
+--> {(51)} | t
+--> {(166)} | t
+--> {(199)} | t
+--> {(248)} | t
+--> {(249)} | t
+--> {(9266)} | t
+
+-- A recursion that reads nothing of the outer row runs to its end once.
+SELECT answer, scans < 10 AS few FROM work_of('WITH RECURSIVE t AS (SELECT id FROM articles WHERE id < 9 UNION ALL SELECT id + 8 FROM t WHERE id < 99)
+  SELECT sum((SELECT count(*) FROM t WHERE t.id < p.id)) FROM parents p', 'articles');
+--> (answer text, few bool)
+--> {(26129)} | t

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 import org.orrery.data.Batch;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
@@ -42,6 +43,13 @@ public final class UnreadColumns {
     return lacked;
   }
 
+  /** A batch's worth of NULLs. */
+  public static Vector nulls(PhysicalKind kind) {
+    Vector none = Vector.allocate(kind, Batch.ROWS_MAX);
+    none.setAllNull(Batch.ROWS_MAX);
+    return none;
+  }
+
   private void begin(BitSet wanted) {
     var columns = new LinkedHashMap<Integer, Vector>();
     Exprs.visit(
@@ -50,9 +58,7 @@ public final class UnreadColumns {
           if (node instanceof Expr.Input(int column, SqlType type)
               && !wanted.get(column)
               && !columns.containsKey(column)) {
-            Vector none = Vector.allocate(type.kind(), Batch.ROWS_MAX);
-            none.setAllNull(Batch.ROWS_MAX);
-            columns.put(column, none);
+            columns.put(column, nulls(type.kind()));
           }
         });
     unread = columns.keySet().stream().mapToInt(column -> column).toArray();

@@ -102,8 +102,10 @@ record OuterKeys(RelNode rows, List<RexNode> values, List<RexNode> ofRows, boole
   }
 
   private static boolean hasLateral(RelNode node) {
-    return OuterValues.isReadBy(node, OuterValues.OF_ANY)
-        && (node instanceof LogicalCorrelate || Each.any(node.getInputs(), OuterKeys::hasLateral));
+    return node instanceof LogicalCorrelate lateral
+        ? OuterValues.isReadBy(lateral.getLeft(), OuterValues.OF_ANY)
+        : OuterValues.isReadBy(node, OuterValues.OF_ANY)
+            && Each.any(node.getInputs(), OuterKeys::hasLateral);
   }
 
   /** Whether an expression can be computed without rows around, as often as one likes. */

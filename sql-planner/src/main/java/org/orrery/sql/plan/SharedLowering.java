@@ -5,7 +5,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -28,6 +30,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.rule.LogicalOptimizer;
 import org.orrery.sql.rule.PlanContext;
 
@@ -124,7 +127,7 @@ final class SharedLowering {
               .toList();
       if (shared.origin() == Origin.REWRITE) {
         unread.put(number, all);
-      } else if (!strings.isEmpty() && context.estimates().rows(rows) >= ROWS_MIN) {
+      } else if (!strings.isEmpty() && mayBeLarge(rows)) {
         unread.put(number, ImmutableBitSet.of(strings));
       }
       if (first == null && shared.origin() == Origin.WRITTEN && isWorthNarrowing(rows)) {
@@ -140,6 +143,11 @@ final class SharedLowering {
       known.add(steady(condition), context.rexBuilder());
     }
     return spool;
+  }
+
+  /** Even one row may have a long array, which would be kept beside each of its elements. */
+  private boolean mayBeLarge(PhysicalPlan rows) {
+    return context.estimates().rows(rows) >= ROWS_MIN || Plans.has(rows, Pipelines::expands);
   }
 
   private boolean isWorthNarrowing(PhysicalPlan rows) {
@@ -193,7 +201,8 @@ final class SharedLowering {
       case LogicalProject project ->
           project.getProjects().get(column) instanceof RexInputRef input
               && isStored(project.getInput(), input.getIndex());
-      case LogicalJoin join -> {
+      case LogicalJoin _, LogicalCorrelate _ -> {
+        var join = (BiRel) node;
         int width = join.getLeft().getRowType().getFieldCount();
         yield column < width
             ? isStored(join.getLeft(), column)

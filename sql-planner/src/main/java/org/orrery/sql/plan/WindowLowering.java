@@ -56,9 +56,7 @@ final class WindowLowering {
       }
     }
     Lowered below = plans.lower(window.getInput(), used);
-    // The columns of conditions need not be sorted.
-    Lowered input =
-        below.plan() instanceof PhysicalPlan.TableScan ? below.narrowed(used::get) : below;
+    Lowered input = hasSpentColumns(below.plan()) ? below.narrowed(used::get) : below;
     List<SqlType> types = PlanLowering.types(window.getInput().getRowType());
     int[] columns = Arrays.copyOf(input.columns(), width + window.calls().size());
     int inputWidth = input.plan().types().size();
@@ -75,6 +73,19 @@ final class WindowLowering {
             plans.sortKeys(window.order(), types, input::column),
             distinct),
         columns);
+  }
+
+  /**
+   * Whether a plan passes on columns that only it has needed: those of conditions, or the array
+   * beside each of its elements. A window would sort and keep them.
+   */
+  private static boolean hasSpentColumns(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.TableScan _, PhysicalPlan.ProjectSet _ -> true;
+      case PhysicalPlan.NestedLoop join -> join.correlation() >= 0;
+      case PhysicalPlan.Filter filter -> hasSpentColumns(filter.input());
+      default -> false;
+    };
   }
 
   /**

@@ -34,12 +34,14 @@ import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.BarrierRel;
 import org.orrery.sql.algebra.DistinctOnRel;
 import org.orrery.sql.algebra.Failures;
+import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.LimitRel;
 import org.orrery.sql.algebra.PgAggregate;
 import org.orrery.sql.algebra.PgForm;
 import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.ValuesRel;
 import org.orrery.sql.algebra.WindowRel;
 import org.orrery.sql.exec.plan.ScanOrder;
 
@@ -348,10 +350,19 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
                           call.getAggregation() instanceof PgAggregate aggregate
                               && Oids.isBuiltIn(aggregate.function().oid())
                               && SAFE_AGGREGATES.contains(aggregate.function().name()));
+          case FunctionScanRel scan -> Each.all(scan.calls(), CorrelatedRows::unnestsSafely);
           case BarrierRel _, LogicalUnion _, ScanRel _ -> true;
           default -> false;
         };
     return isOwnSafe && rows.getInputs().stream().allMatch(CorrelatedRows::isSafe);
+  }
+
+  private static boolean unnestsSafely(RexNode node) {
+    return node instanceof RexCall call
+        && call.getOperator() instanceof PgOperator operator
+        && Oids.isBuiltIn(operator.function().oid())
+        && operator.function().name().equals("unnest")
+        && Each.all(call.getOperands(), Failures::isSafe);
   }
 
   /** These expressions over the rows, and behind them what the conditions read. */
@@ -422,6 +433,14 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
 
   /** A LATERAL whose right side reads only its left row is joined with the rows for all. */
   private static @Nullable CorrelatedRows lateral(LogicalCorrelate lateral) {
+    Set<Integer> around = OuterValues.correlationsAround(lateral);
+    if (around.size() == 1 && readsNoTable(lateral.getRight())) {
+      CorrelatedRows above =
+          aboveLateral(lateral, new Outer(around.iterator().next(), true, false));
+      if (above != null) {
+        return above;
+      }
+    }
     CorrelatedRows left = tried(lateral.getLeft(), OuterValues.OF_ANY);
     if (left == null || !lateral.getJoinType().projectsRight() || depth(lateral) > LATERALS_MAX) {
       return null;
@@ -436,41 +455,67 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
   }
 
   /**
-   * Conditions that only test what a LATERAL has cut or summed up go back above it. They find no
-   * rows for it, so all its rows cost as much as a run that none of them passes.
+   * Conditions that only test what a LATERAL has cut, summed up or unnested go back above it. They
+   * find no rows for it, so all its rows cost as much as a run that none of them passes.
    */
   private static @Nullable CorrelatedRows aboveLateral(LogicalCorrelate lateral, Outer outer) {
-    RelNode left = lateral.getLeft();
-    RelNode tested = lateral.getRight();
-    while (tested instanceof LogicalFilter
-        || (tested instanceof LogicalProject && !needsGuard(tested))) {
-      tested = tested.getInput(0);
+    RelNode tested = testedRows(lateral);
+    boolean isOfFunctions = readsNoTable(tested);
+    boolean isCut =
+        (tested instanceof LimitRel || tested instanceof LogicalAggregate)
+            && !OuterValues.isReadBy(tested, outer.correlation);
+    if (lateral.getJoinType() != JoinRelType.INNER
+        || !(isOfFunctions || isCut)
+        || depth(lateral) > LATERALS_MAX) {
+      return null;
     }
-    boolean isOnlyTested =
-        lateral.getJoinType() == JoinRelType.INNER
-            && (tested instanceof LimitRel || tested instanceof LogicalAggregate)
-            && !OuterValues.isReadBy(tested, outer.correlation)
-            && !OuterValues.isReadBy(left, outer.correlation)
-            && depth(lateral) <= LATERALS_MAX;
-    CorrelatedRows right = isOnlyTested ? of(lateral.getRight(), outer) : null;
-    if (right == null) {
+    RelNode input = lateral.getLeft();
+    // Conditions on the left rows alone are better left to find these.
+    boolean mayTakeAllLeft =
+        isOfFunctions
+            && (outer.isTried || isSafe(tested))
+            && (input instanceof LogicalCorrelate
+                || OuterValues.isReadBy(lateral.getRight(), outer.correlation));
+    CorrelatedRows left =
+        mayTakeAllLeft || !OuterValues.isReadBy(input, outer.correlation) ? of(input, outer) : null;
+    CorrelatedRows right = left == null ? null : of(lateral.getRight(), outer);
+    if (left == null || right == null) {
       return null;
     }
     var ofLeft =
         new ArrayList<RexNode>(
-            left.getCluster().getRexBuilder().identityProjects(left.getRowType()));
-    var conditions = new ArrayList<RexNode>();
-    for (RexNode each : right.conditions) {
-      RexNode condition =
-          OuterValues.replaced(
-              RexUtil.shift(each, ofLeft.size()), lateral.getCorrelationId().getId(), ofLeft);
+            input.getCluster().getRexBuilder().identityProjects(input.getRowType()));
+    int further = left.rows.getRowType().getFieldCount() - ofLeft.size();
+    var conditions = new ArrayList<>(left.conditions);
+    for (RexNode each : RexUtil.shift(right.conditions, ofLeft.size() + further)) {
+      RexNode condition = OuterValues.replaced(each, lateral.getCorrelationId().getId(), ofLeft);
       if (condition == null) {
         return null;
       }
       conditions.add(condition);
     }
-    return new CorrelatedRows(
-        lateral.copy(lateral.getTraitSet(), List.of(left, right.rows)), conditions);
+    var rows =
+        new CorrelatedRows(
+            lateral.copy(lateral.getTraitSet(), List.of(left.rows, right.rows)), conditions);
+    return further == 0
+        ? rows
+        : rows.inOrderOf(lateral, column -> column < ofLeft.size() ? column : column + further);
+  }
+
+  private static boolean readsNoTable(RelNode rows) {
+    return rows.getInputs().isEmpty()
+        ? rows instanceof FunctionScanRel || rows instanceof ValuesRel
+        : Each.all(rows.getInputs(), CorrelatedRows::readsNoTable);
+  }
+
+  /** The right side of a LATERAL below its conditions and harmless select lists. */
+  private static RelNode testedRows(LogicalCorrelate lateral) {
+    RelNode tested = lateral.getRight();
+    while (tested instanceof LogicalFilter
+        || (tested instanceof LogicalProject && !needsGuard(tested))) {
+      tested = tested.getInput(0);
+    }
+    return tested;
   }
 
   /** Whether a select list may fail for the rows that the conditions below it leave out. */

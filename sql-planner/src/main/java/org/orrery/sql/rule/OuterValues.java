@@ -44,6 +44,14 @@ public final class OuterValues {
     return finder.hasFound();
   }
 
+  /** The correlations of the rows around a plan that it reads. */
+  static Set<Integer> correlationsAround(RelNode node) {
+    var finder = new Finder(OF_ANY);
+    node.accept(finder.plans());
+    finder.read.removeAll(finder.bound);
+    return finder.read;
+  }
+
   /** The columns of an outer row that a plan reads. */
   static ImmutableBitSet columnsReadBy(RelNode node, int correlation) {
     var finder = new Finder(correlation);

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
@@ -27,7 +28,7 @@ import org.orrery.sql.exec.rows.RowLists;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.spool.SpoolOperator;
-import org.orrery.sql.exec.stream.RowsInTurn;
+import org.orrery.sql.exec.stream.FlatLateral;
 import org.orrery.sql.exec.stream.RunsInTurn;
 
 /**
@@ -80,6 +81,7 @@ final class NestedLoopOperator implements Operator {
   private @Nullable RowStore right;
   private @Nullable Batch leftBatch;
   private @Nullable DifferentRows different;
+  private boolean isStarted;
   private int leftIndex;
   private int rightRow;
 
@@ -117,6 +119,9 @@ final class NestedLoopOperator implements Operator {
 
   /** Stands between a LATERAL and such a reader otherwise. */
   private @Nullable RunsInTurn byRuns;
+
+  /** Gives the rows of a LATERAL that only splits values, without runs. */
+  private final @Nullable Operator split;
 
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
@@ -159,6 +164,24 @@ final class NestedLoopOperator implements Operator {
             read,
             this::completeLeft);
     pairs.keepLeftOrder();
+    this.split = isCorrelated() ? new FlatLateral(join, new LeftRows(), factory).split() : null;
+  }
+
+  /** The left rows as this loop reads them. It rewinds and closes their operator itself. */
+  private final class LeftRows implements Operator {
+    @Override
+    public @Nullable Batch next() {
+      Batch rows = byRuns == null ? left.next() : byRuns.nextInput();
+      return different == null ? rows : different.of(rows);
+    }
+
+    @Override
+    public boolean rewind() {
+      return true;
+    }
+
+    @Override
+    public void close() {}
   }
 
   /** A join that {@link Pipelines#expands}, for one of several readers: each binds its own rows. */
@@ -177,6 +200,11 @@ final class NestedLoopOperator implements Operator {
       }
 
       @Override
+      public void readOnly(Supplier<ColumnUse> use) {
+        loop.readOnly(use);
+      }
+
+      @Override
       public void close() {
         try (own) {
           loop.close();
@@ -188,13 +216,20 @@ final class NestedLoopOperator implements Operator {
   @Override
   public void readLate(Needs needs) {
     different = needs == Needs.DIFFERENT_ROWS ? new DifferentRows() : null;
-    if (needs == Needs.ROWS && leftBatch == null && inTurn == null && byRuns == null) {
-      inTurn = RowsInTurn.of(join, left, factory);
+    if (needs == Needs.ROWS && !isStarted && inTurn == null && byRuns == null) {
+      inTurn = new FlatLateral(join, left, factory).inTurn();
       // EXPLAIN ANALYZE counts the runs of a LATERAL.
       if (inTurn == null && isCorrelated() && factory.context().measures() == null) {
         byRuns = new RunsInTurn(left, this::shape);
         left.readLate(needs);
       }
+    }
+  }
+
+  @Override
+  public void readOnly(Supplier<ColumnUse> use) {
+    if (split != null) {
+      split.readOnly(use);
     }
   }
 
@@ -223,6 +258,10 @@ final class NestedLoopOperator implements Operator {
   }
 
   private @Nullable Batch nextPairs() {
+    isStarted = true;
+    if (split != null) {
+      return split.next();
+    }
     while (true) {
       factory.context().checkCancelled();
       if (leftBatch == null) {
@@ -513,9 +552,10 @@ final class NestedLoopOperator implements Operator {
 
   @Override
   public boolean rewind() {
-    if (held != null) {
+    if (held != null || (split != null && !split.rewind())) {
       return false;
     }
+    isStarted = false;
     leftBatch = null;
     listed = null;
     runBatch = null;
@@ -547,6 +587,9 @@ final class NestedLoopOperator implements Operator {
     if (run != null) {
       closeRun();
       factory.context().leaveOuter(join.correlation());
+    }
+    if (split != null) {
+      split.close();
     }
     left.close();
     forgetRight();

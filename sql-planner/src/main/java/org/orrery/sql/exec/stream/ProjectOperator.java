@@ -52,12 +52,23 @@ public final class ProjectOperator implements Operator {
     this.late = new LateError(expressions);
     this.deriving =
         new DerivingInput(input, () -> columns.mayCompileAgain() ? computedOutputs() : List.of());
-    input.readOnly(() -> new ColumnUse(Exprs.inputSet(expressions), valueInputs()));
+    input.readOnly(() -> new ColumnUse(readInputs(), valueInputs()));
   }
 
   @Override
   public void readOnly(Supplier<ColumnUse> use) {
     outputUse = use;
+  }
+
+  private BitSet readInputs() {
+    BitSet outputs = outputUse == null ? null : outputUse.get().read();
+    BitSet inputs = Exprs.inputSet(computedOutputs());
+    for (int i = 0; i < expressions.size(); i++) {
+      if (passed(expressions.get(i)) >= 0 && (outputs == null || outputs.get(i))) {
+        inputs.set(passed(expressions.get(i)));
+      }
+    }
+    return inputs;
   }
 
   private BitSet valueInputs() {

@@ -1,16 +1,22 @@
 package org.orrery.sql.exec.stream;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.Runs;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ColumnUse;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.Operator;
+import org.orrery.sql.exec.UnreadColumns;
 import org.orrery.sql.exec.ValueErrors;
 import org.orrery.sql.exec.eval.DifferentRows;
 import org.orrery.sql.exec.eval.Operators;
@@ -44,6 +50,9 @@ public final class ProjectSetOperator implements Operator {
   private @Nullable DifferentRows different;
   private int index;
   private boolean isStarted;
+  private boolean isPadded;
+
+  /** How many rows the current row of the input has got. */
   private long ordinality;
 
   /** Gets ready for a reader that needs no order. */
@@ -56,6 +65,12 @@ public final class ProjectSetOperator implements Operator {
 
   /** The error of a call, held back until the rows before it have been passed on. */
   private @Nullable OrreryException failure;
+
+  private @Nullable Supplier<ColumnUse> use;
+  private int rowsBeforeUse = DeferredInput.ROWS_BEFORE;
+
+  /** NULLs for each column of the input that the reader has no use for; null for the others. */
+  private final @Nullable Vector[] unread;
 
   /** The functions of a select list, each of which gives one column. */
   public ProjectSetOperator(PhysicalPlan.ProjectSet plan, Operators factory, Operator input) {
@@ -81,6 +96,7 @@ public final class ProjectSetOperator implements Operator {
     this.input = input;
     this.context = factory.context();
     this.inputWidth = inputWidth;
+    this.unread = new Vector[inputWidth];
     this.types = Exprs.types(selected);
     this.withOrdinality = false;
     this.calls = new FunctionRows[types.size()];
@@ -95,9 +111,15 @@ public final class ProjectSetOperator implements Operator {
     this.input = input;
     this.context = factory.context();
     this.inputWidth = inputWidth;
+    this.unread = new Vector[inputWidth];
     this.types = scan.types();
     this.withOrdinality = scan.withOrdinality();
     this.calls = FunctionRows.of(scan, factory);
+  }
+
+  /** Gives NULLs to a row of the input of which the functions make no row, as LEFT JOIN does. */
+  void padEmpty() {
+    isPadded = true;
   }
 
   /** Whether all calls only take their argument apart, which costs little. */
@@ -111,6 +133,11 @@ public final class ProjectSetOperator implements Operator {
     if (needs == Needs.ROWS && batch == null && inTurn == null && byRuns == null) {
       unordered.run();
     }
+  }
+
+  @Override
+  public void readOnly(Supplier<ColumnUse> newUse) {
+    use = newUse;
   }
 
   @Override
@@ -137,18 +164,41 @@ public final class ProjectSetOperator implements Operator {
       positions = positions.length < rowsMax ? new int[rowsMax] : positions;
       int rowCount = fill(batch, made, rowsMax);
       if (rowCount > 0) {
-        return beside(batch, inputWidth, positions, made, rowCount);
+        findUnread(batch, rowCount);
+        return beside(batch, unread, positions, made, rowCount);
       }
     }
     throw failure;
   }
 
+  private void findUnread(Batch rows, int madeCount) {
+    if (use == null || rowsBeforeUse <= 0) {
+      return;
+    }
+    rowsBeforeUse -= madeCount;
+    if (rowsBeforeUse > 0) {
+      return;
+    }
+    BitSet read = use.get().read();
+    for (int i = read.nextClearBit(0); i < inputWidth; i = read.nextClearBit(i + 1)) {
+      unread[i] = UnreadColumns.nulls(rows.column(i).kind());
+    }
+  }
+
   /** Rows that were made, behind the columns of the input's rows at these positions. */
   public static Batch beside(
       Batch input, int inputWidth, int[] positions, Vector[] made, int rowCount) {
+    return beside(input, new Vector[inputWidth], positions, made, rowCount);
+  }
+
+  private static Batch beside(
+      Batch input, @Nullable Vector[] unread, int[] positions, Vector[] made, int rowCount) {
+    int inputWidth = unread.length;
     var columns = new Vector[inputWidth + made.length];
     for (int column = 0; column < inputWidth; column++) {
-      columns[column] = VectorCopy.picked(input.column(column), positions, rowCount);
+      Vector nulls = unread[column];
+      columns[column] =
+          nulls != null ? nulls : VectorCopy.picked(input.column(column), positions, rowCount);
     }
     System.arraycopy(made, 0, columns, inputWidth, made.length);
     return new Batch(columns, rowCount);
@@ -180,15 +230,24 @@ public final class ProjectSetOperator implements Operator {
     }
     int count = FunctionRows.readAll(calls, made, firstRow, rowsMax);
     int position = rows.position(index);
-    for (int row = firstRow; row < firstRow + count; row++) {
-      positions[row] = position;
-      if (withOrdinality) {
-        ((LongVector) made[made.length - 1]).setLong(row, ++ordinality);
+    Runs.fill(positions, firstRow, firstRow + count, position);
+    if (withOrdinality) {
+      long[] numbers = ((LongVector) made[made.length - 1]).values();
+      for (int i = 0; i < count; i++) {
+        numbers[firstRow + i] = ordinality + i + 1;
       }
     }
+    ordinality += count;
     if (count < rowsMax) {
       isStarted = false;
       index++;
+    }
+    if (ordinality == 0 && isPadded) {
+      positions[firstRow] = position;
+      for (Vector column : made) {
+        column.setNull(firstRow);
+      }
+      return 1;
     }
     return count;
   }

@@ -17,15 +17,13 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
-import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
-import org.orrery.sql.exec.plan.Plans;
 
 /**
  * Turns the columns of each row into a fixed number of rows, as {@code LATERAL (VALUES …)} and
  * {@code unnest(ARRAY[…])} do, for a reader that needs no order. Each batch comes once for each of
  * these rows, so nothing is copied. Closing it leaves the input open.
  */
-public final class RowsInTurn implements Operator {
+final class RowsInTurn implements Operator {
 
   /** More rows are a table of values rather than columns, and each would need its evaluators. */
   private static final int ROWS_MAX = 256;
@@ -44,46 +42,20 @@ public final class RowsInTurn implements Operator {
     this.turns = Each.mapped(rows, row -> new ColumnEvaluators(row, factory.expressions()));
   }
 
-  /** The rows of a LATERAL over its left rows; null unless it is such a one. */
-  public static @Nullable Operator of(
-      PhysicalPlan.NestedLoop join, Operator left, Operators factory) {
-    boolean keepsAll =
-        join.kind() == JoinKind.LEFT
-            && join.condition() == null
-            && !Plans.has(join.right(), PhysicalPlan.Filter.class::isInstance);
-    if (join.correlation() < 0 || (join.kind() != JoinKind.INNER && !keepsAll)) {
-      return null;
-    }
-    Operator pairs = new Lateral(join, left, factory).beside(join.right());
-    return pairs == null || join.condition() == null
-        ? pairs
-        : new FilterOperator(pairs, join.condition(), factory.expressions());
-  }
-
   /** The rows of a select list's functions over an input; null unless they are such ones. */
   static @Nullable Operator of(PhysicalPlan.ProjectSet sets, Operator input, Operators factory) {
     return ofRows(unnested(sets.calls()), sets.input().types().size(), input, factory);
   }
 
-  private static @Nullable Operator ofRows(
+  /** The rows of expressions behind so many columns of an input; null for none, or too many. */
+  static @Nullable Operator ofRows(
       List<List<Expr>> rows, int width, Operator input, Operators factory) {
-    // EXPLAIN ANALYZE counts the runs of a LATERAL.
     return rows.isEmpty()
             || rows.size() > ROWS_MAX
             || factory.context().measures() != null
-            || !Each.all(rows, RowsInTurn::arePlain)
+            || !Each.all(rows, FlatLateral::arePlain)
         ? null
         : new RowsInTurn(input, width, rows, factory);
-  }
-
-  private static boolean arePlain(List<Expr> expressions) {
-    return Each.all(
-        expressions,
-        each ->
-            Exprs.isRepeatable(each)
-                && !Exprs.hasEffects(each)
-                && !Exprs.has(
-                    each, node -> node instanceof Expr.Subquery || node instanceof Expr.Let));
   }
 
   /** The rows that calls give side by side; none unless each unnests an array of known length. */
@@ -115,58 +87,8 @@ public final class RowsInTurn implements Operator {
     };
   }
 
-  /** Computes the right side of a LATERAL in columns behind those of the left side. */
-  private record Lateral(PhysicalPlan.NestedLoop join, Operator left, Operators factory) {
-
-    @Nullable Operator beside(PhysicalPlan right) {
-      return switch (right) {
-        case PhysicalPlan.Filter(PhysicalPlan input, Expr condition) -> {
-          // A condition on the left row alone may guard the values.
-          boolean isGuard =
-              Each.any(Exprs.conjuncts(condition), each -> Exprs.inputs(each).isEmpty());
-          Operator rows = !isGuard && arePlain(List.of(condition)) ? beside(input) : null;
-          yield rows == null
-              ? null
-              : new FilterOperator(rows, placed(condition), factory.expressions());
-        }
-        case PhysicalPlan.Project(PhysicalPlan input, List<Expr> outputs) -> {
-          Operator rows = arePlain(outputs) ? beside(input) : null;
-          yield rows == null
-              ? null
-              : new ProjectOperator(rows, behindLeft(outputs), factory.expressions());
-        }
-        default ->
-            ofRows(
-                Each.mapped(rowsOf(right), row -> Each.mapped(row, this::placed)),
-                join.left().types().size(),
-                left,
-                factory);
-      };
-    }
-
-    private List<Expr> behindLeft(List<Expr> outputs) {
-      var all = new ArrayList<Expr>();
-      join.left().types().forEach(type -> all.add(new Expr.Input(all.size(), type)));
-      outputs.forEach(each -> all.add(placed(each)));
-      return all;
-    }
-
-    private Expr placed(Expr ofRight) {
-      int width = join.left().types().size();
-      return Exprs.withLeaves(
-          ofRight,
-          leaf ->
-              switch (leaf) {
-                case Expr.Input(int index, SqlType type) -> new Expr.Input(width + index, type);
-                case Expr.Outer outer when outer.correlation() == join.correlation() ->
-                    new Expr.Input(outer.index(), outer.type());
-                default -> leaf;
-              });
-    }
-  }
-
   /** The rows of a plan, if it lists them; else none. */
-  private static List<List<Expr>> rowsOf(PhysicalPlan plan) {
+  static List<List<Expr>> rowsOf(PhysicalPlan plan) {
     var rows = new ArrayList<List<Expr>>();
     switch (plan) {
       case PhysicalPlan.Values(var values) when values.size() <= ROWS_MAX -> {

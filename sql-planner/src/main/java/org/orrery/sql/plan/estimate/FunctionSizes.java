@@ -2,8 +2,11 @@ package org.orrery.sql.plan.estimate;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.Interval;
+import org.orrery.data.PhysicalKind;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
@@ -15,6 +18,12 @@ final class FunctionSizes {
 
   /** The guess for any other call. */
   static final double UNKNOWN_ROWS = 1_000;
+
+  /** The parts of a row's array, document or text, where its length is not known. */
+  private static final double UNKNOWN_PARTS = 20;
+
+  /** What such a part takes, roughly. */
+  private static final double PART_BYTES = 16;
 
   /** Keeps products of several estimates finite. */
   private static final double ROWS_MAX = 1e12;
@@ -33,6 +42,22 @@ final class FunctionSizes {
     return calls.stream().mapToDouble(FunctionSizes::of).max().orElse(UNKNOWN_ROWS);
   }
 
+  /**
+   * The same for calls that run for each row of a plan.
+   *
+   * @param bytesOf how long the strings of a row are that a call reads; 0 when that is not known,
+   *     and negative when it reads none
+   */
+  static double ofEachRow(List<Expr.Call> calls, ToDoubleFunction<Expr> bytesOf) {
+    double most = 1;
+    for (Expr.Call call : calls) {
+      double rows = of(call);
+      double bytes = rows == UNKNOWN_ROWS && splits(call) ? bytesOf.applyAsDouble(call) : -1;
+      most = Math.max(most, bytes < 0 ? rows : bytes == 0 ? UNKNOWN_PARTS : bytes / PART_BYTES);
+    }
+    return most;
+  }
+
   private static double of(Expr.Call call) {
     if (DistinctElements.is(call.function())) {
       return Selectivity.ELEMENTS;
@@ -44,6 +69,12 @@ final class FunctionSizes {
           default -> UNKNOWN_ROWS;
         };
     return Math.clamp(rows, 1, ROWS_MAX);
+  }
+
+  /** Whether a built-in function takes a string of bytes, which its rows then are parts of. */
+  private static boolean splits(Expr.Call call) {
+    return !call.function().isSetOfUser()
+        && Each.any(call.arguments(), each -> each.type().kind() == PhysicalKind.BYTES);
   }
 
   private static String builtInName(Expr.Call call) {

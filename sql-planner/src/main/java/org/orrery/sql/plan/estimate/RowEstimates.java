@@ -417,6 +417,53 @@ public final class RowEstimates {
     };
   }
 
+  /** The right rows of a loop. Those of functions that take a left row apart go by its length. */
+  private double rowsOfRun(PhysicalPlan.NestedLoop join) {
+    PhysicalPlan bottom = join.right();
+    while (bottom instanceof PhysicalPlan.Filter || bottom instanceof PhysicalPlan.Project) {
+      bottom = Plans.inputs(bottom).getFirst();
+    }
+    List<Expr.Call> calls =
+        switch (bottom) {
+          case PhysicalPlan.FunctionScan scan -> scan.calls();
+          case PhysicalPlan.ProjectSet sets when rows(sets.input()) == 1 -> sets.calls();
+          default -> List.of();
+        };
+    return join.correlation() < 0 || calls.isEmpty()
+        ? rows(join.right())
+        : rows(join.right()) / rows(bottom) * partsOfRow(join.left(), calls, join.correlation());
+  }
+
+  /** The rows that calls make of a row, which they read as their input or by a correlation. */
+  private double partsOfRow(PhysicalPlan rows, List<Expr.Call> calls, int correlation) {
+    return FunctionSizes.ofEachRow(
+        calls,
+        call -> {
+          var strings = new ArrayList<Integer>();
+          Exprs.visit(
+              call,
+              node -> {
+                if (node.type().kind() == PhysicalKind.BYTES) {
+                  if (node instanceof Expr.Input input && correlation < 0) {
+                    strings.add(input.index());
+                  } else if (node instanceof Expr.Outer outer
+                      && outer.correlation() == correlation) {
+                    strings.add(outer.index());
+                  }
+                }
+              });
+          return sources(rows, strings).stream().mapToDouble(this::width).max().orElse(-1);
+        });
+  }
+
+  /** The average length of a column's strings; 0 when it is not known. */
+  private double width(ColumnSource column) {
+    return column.plan() instanceof PhysicalPlan.TableScan scan
+            && column.column() < scan.columns().size()
+        ? statistics.width(scan.table(), List.of(scan.columns().get(column.column())))
+        : 0;
+  }
+
   /** Rows that a plan may give, roughly. */
   public double rows(PhysicalPlan plan) {
     Double estimated = known.get(plan);
@@ -436,7 +483,8 @@ public final class RowEstimates {
       case PhysicalPlan.Filter filter ->
           rows(filter.input()) * share(filter.input(), filter.condition());
       case PhysicalPlan.Project project -> rows(project.input());
-      case PhysicalPlan.ProjectSet set -> rows(set.input()) * FunctionSizes.of(set.calls());
+      case PhysicalPlan.ProjectSet set ->
+          rows(set.input()) * partsOfRow(set.input(), set.calls(), -1);
       case PhysicalPlan.HashAggregate aggregate ->
           aggregate.keys().isEmpty()
               ? 1
@@ -451,7 +499,7 @@ public final class RowEstimates {
       case PhysicalPlan.DistinctOn distinct -> rows(distinct.input()) * GROUP_SHARE;
       case PhysicalPlan.Window window -> rows(window.input());
       case PhysicalPlan.HashJoin join -> rowsOfJoin(join);
-      case PhysicalPlan.NestedLoop join -> rows(join.left()) * Math.max(1, rows(join.right()));
+      case PhysicalPlan.NestedLoop join -> rows(join.left()) * Math.max(1, rowsOfRun(join));
       case PhysicalPlan.Append append -> append.inputs().stream().mapToDouble(this::rows).sum();
       case PhysicalPlan.SetOperation operation -> rows(operation.left());
       case PhysicalPlan.Spool spool -> rows(spool.input());
