@@ -160,3 +160,32 @@ SELECT sum((SELECT count(*) FROM documents d, jsonb_array_elements(body) part WH
 FROM generate_series(1, 300) g;
 --> (sum numeric)
 --> 150
+-- A wide left side is narrowed, and the right side finds its columns at their new places.
+DO $$ BEGIN
+  EXECUTE format('CREATE TABLE wide AS SELECT %s, ARRAY[g, 2 * g] AS pair FROM generate_series(1, 40) g',
+    (SELECT string_agg(format('g * %s AS c%s', i, i), ', ') FROM generate_series(1, 30) i));
+END $$;
+SELECT sum(c3 * n), max(c29) FROM wide, generate_series(c7, c7 + c2 % 3) n;
+--> (sum int8, max int4)
+--> 945003 | 1160
+SELECT count(*), count(n), sum(c5) FROM wide LEFT JOIN generate_series(1, c11 % 3) n ON true;
+--> (count int8, count int8, sum int8)
+--> 54 | 41 | 5535
+SELECT sum(p + q + c1) FROM wide, unnest(pair) p, LATERAL (SELECT (SELECT max(id) FROM posts WHERE id < c20 + p) AS q OFFSET 0) z WHERE q > c9;
+--> (sum int8)
+--> 39280
+SELECT c4, z.* FROM wide, LATERAL (SELECT id, c30 - id AS rest FROM posts WHERE id > c13 ORDER BY id LIMIT c1 OFFSET c2) z WHERE c1 < 3 ORDER BY 1, 2;
+--> (c4 int4, id int4, rest int4)
+--> 4 | 16 | 14
+--> 8 | 31 | 29
+--> 8 | 32 | 28
+SELECT sum(z.total) FROM wide a, LATERAL (
+  SELECT sum(n) OVER (ORDER BY n ROWS a.c1 PRECEDING) AS total FROM wide b, generate_series(b.c17, b.c17 + a.c2) n WHERE b.c6 = a.c12) z;
+--> (sum numeric)
+--> 2557555
+SELECT sum(z.n) FROM wide, LATERAL (WITH RECURSIVE r (n) AS (VALUES (c8) UNION ALL SELECT n + c1 FROM r WHERE n < c10) SELECT * FROM r) z;
+--> (sum int8)
+--> 22140
+UPDATE wide SET c1 = n FROM wide AS other, generate_series(other.c2, other.c2) n WHERE other.c25 = wide.c25 AND n > 78 RETURNING wide.c1, other.c30;
+--> (c1 int4, c30 int4)
+--> 80 | 1200

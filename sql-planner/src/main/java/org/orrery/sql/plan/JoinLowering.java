@@ -36,6 +36,7 @@ import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.function.set.DistinctElements;
 import org.orrery.sql.plan.estimate.ColumnSource;
 import org.orrery.sql.rule.CorrelatedRows;
+import org.orrery.sql.rule.NarrowLateral;
 import org.orrery.sql.rule.PlanContext;
 
 /** Lowers joins: by hash table where sides are compared for equality, else by nested loops. */
@@ -528,6 +529,16 @@ final class JoinLowering {
 
   /** LATERAL: the right side runs for each left row, whose columns keep their places. */
   Lowered correlate(LogicalCorrelate correlate, ImmutableBitSet needed) {
+    NarrowLateral narrow = NarrowLateral.of(correlate, needed);
+    if (narrow != null) {
+      ImmutableBitSet kept = narrow.columns();
+      Lowered rows =
+          correlate(
+              narrow.lateral(), ImmutableBitSet.of(Each.mapped(needed.asList(), kept::indexOf)));
+      int[] places = Lowered.places(kept, correlate.getRowType().getFieldCount());
+      Arrays.setAll(places, i -> kept.get(i) ? rows.columns()[places[i]] : Lowered.ABSENT);
+      return new Lowered(rows.plan(), places);
+    }
     int correlation = correlate.getCorrelationId().getId();
     List<SqlType> types = PlanLowering.types(correlate.getLeft().getRowType());
     Lowered lateral =

@@ -90,7 +90,8 @@ final class EarlyLaterals extends PlanShuttle {
     int width = cross.getLeft().getRowType().getFieldCount();
     ImmutableBitSet read = OuterValues.columnsReadBy(lateral.getRight(), correlation);
     if (!read.isEmpty() && read.nth(0) >= width) {
-      RelNode shifted = OuterValues.shifted(lateral.getRight(), correlation, -width);
+      RelNode shifted =
+          OuterValues.moved(lateral.getRight(), correlation, column -> column - width);
       return joined(cross.getLeft(), over(cross.getRight(), shifted, lateral), cross);
     }
     if (read.length() > width) {
@@ -110,7 +111,8 @@ final class EarlyLaterals extends PlanShuttle {
     return moved(with(left, right, lateral));
   }
 
-  private static LogicalCorrelate with(RelNode left, RelNode right, LogicalCorrelate lateral) {
+  /** A LATERAL with other inputs. */
+  static LogicalCorrelate with(RelNode left, RelNode right, LogicalCorrelate lateral) {
     return LogicalCorrelate.create(
         left,
         right,

@@ -3,6 +3,7 @@ package org.orrery.sql.rule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rex.RexBuilder;
@@ -59,8 +60,8 @@ public final class OuterValues {
     return finder.columns.build();
   }
 
-  /** A plan that reads the columns of an outer row so many places further on. */
-  static RelNode shifted(RelNode plan, int correlation, int offset) {
+  /** A plan that reads the columns of an outer row at other places. */
+  static RelNode moved(RelNode plan, int correlation, IntUnaryOperator places) {
     RexBuilder rex = plan.getCluster().getRexBuilder();
     var values =
         new RexShuttle() {
@@ -70,10 +71,9 @@ public final class OuterValues {
             PgForm.Form moved =
                 switch (call.getOperator() instanceof PgForm form ? form.form() : null) {
                   case PgForm.Outer(int of, int index) when of == correlation ->
-                      new PgForm.Outer(of, index + offset);
+                      new PgForm.Outer(of, places.applyAsInt(index));
                   case PgForm.Subquery(var kind, RelNode inner, int own, var operators) ->
-                      new PgForm.Subquery(
-                          kind, shifted(inner, correlation, offset), own, operators);
+                      new PgForm.Subquery(kind, moved(inner, correlation, places), own, operators);
                   case null, default -> null;
                 };
             return moved == null

@@ -2,9 +2,11 @@ package org.orrery.sql.exec.stream;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
+import org.orrery.data.type.Oids;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.Operator;
 import org.orrery.sql.exec.eval.Operators;
@@ -20,6 +22,9 @@ import org.orrery.sql.function.FunctionDef;
  * each left row. EXPLAIN ANALYZE counts these runs, so it does without.
  */
 public final class FlatLateral {
+  /** These cost no more than those with a splitter. Others may gain by remembered runs. */
+  private static final Set<String> COUNTING = Set.of("generate_series", "generate_subscripts");
+
   private final PhysicalPlan.NestedLoop join;
   private final Operator left;
   private final Operators factory;
@@ -40,7 +45,9 @@ public final class FlatLateral {
     return join.kind() == JoinKind.INNER || keepsAll ? over(this::listed) : null;
   }
 
-  /** The join's rows in order, if functions such as {@code unnest} only split values; else null. */
+  /**
+   * The join's rows in order, if functions such as {@code unnest} only split or count; else null.
+   */
   public @Nullable Operator split() {
     Expr condition = join.condition();
     boolean isPadded =
@@ -125,7 +132,8 @@ public final class FlatLateral {
 
   private static boolean splits(FunctionDef function) {
     return function.implementation() instanceof FunctionDef.Implementation.SetReturning(var set)
-        && set.splitter() != null;
+        && (set.splitter() != null
+            || (Oids.isBuiltIn(function.oid()) && COUNTING.contains(function.name())));
   }
 
   private List<Expr> behindLeft(List<Expr> outputs) {
