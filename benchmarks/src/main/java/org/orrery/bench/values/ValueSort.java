@@ -72,7 +72,7 @@ public enum ValueSort {
       case PRICES, PADDED_PRICES ->
           BigDecimal.valueOf(10_000L + walk, 2).stripTrailingZeros().toPlainString();
       case AXES -> array(i -> (i * 490 + walk + random.nextInt(5)) / 100.0);
-      case BUCKETS -> array(i -> (i + 1L) * (100_000 + walk));
+      case BUCKETS -> array(i -> (i + 1L) * (100_000 + walk) + random.nextInt(4));
       case EMBEDDINGS -> array(_ -> (float) (random.nextGaussian() / 20));
       case WAVEFORMS ->
           array(i -> Math.round(3_000 * Math.sin(walk + i / 30.0)) + random.nextInt(-20, 20));

@@ -382,7 +382,7 @@ final class BytesEncoder {
 
   private void makeRoom(int total) {
     if (gathered.length < total) {
-      gathered = new byte[Math.max(total, gathered.length * 2)];
+      gathered = new byte[total + total / 4];
     }
   }
 

@@ -65,7 +65,10 @@ public final class SegmentFormat {
 
   static final long MAGIC = 0x31474553_5952524FL;
   static final long TRAILER_MAGIC = 0x4F525259_53454731L;
+
+  /** A new one also needs a new protocol of nodes, and new kinds of {@code SegmentOrder}. */
   static final int MAJOR = 4;
+
   static final int MAJOR_NOT_DENSE = 2;
   static final int MAJOR_OLDEST = 1;
   static final int MINOR = 1;

@@ -47,10 +47,10 @@ import org.roaringbitmap.RoaringBitmap;
  */
 final class SegmentOrder implements Supplier<byte @Nullable []> {
   /** A new layout of orders or of segments gets new numbers, which other nodes refuse. */
-  static final int HOT = 4;
+  static final int HOT = 7;
 
-  static final int STAGED = 5;
-  static final int MERGE = 6;
+  static final int STAGED = 8;
+  static final int MERGE = 9;
 
   /** A piece ends with the body that makes it this long. */
   private static final int PIECE_BYTES = 512 << 10;
