@@ -43,6 +43,11 @@ public final class StoredRowCounts implements TableStatistics {
   }
 
   @Override
+  public double length(TableSchema table, int column) {
+    return values.length(table, column);
+  }
+
+  @Override
   public double width(TableSchema table, List<Integer> columns) {
     return values.width(table, columns);
   }

@@ -473,7 +473,7 @@ public record CorrelatedRows(RelNode rows, List<RexNode> conditions) {
     // Conditions on the left rows alone are better left to find these.
     boolean mayTakeAllLeft =
         isOfFunctions
-            && (outer.isTried || isSafe(tested))
+            && (outer.isTried || isSafe(lateral.getRight()))
             && (input instanceof LogicalCorrelate
                 || OuterValues.isReadBy(lateral.getRight(), outer.correlation));
     CorrelatedRows left =

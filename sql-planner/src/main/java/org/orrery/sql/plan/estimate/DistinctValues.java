@@ -121,15 +121,27 @@ public final class DistinctValues {
     for (int column : columns) {
       if (table.columns().get(column).kind() == PhysicalKind.BYTES) {
         rows = rows < 0 ? tables.rowsEstimate(table.storageId()) : rows;
-        bytes += measured(table, column, rows, widths, Lengths::new).values;
+        bytes += rows < ROWS_MIN ? 0 : length(table, column, rows);
       }
     }
     return bytes;
   }
 
+  /** The average length of a column's strings, also in a small table; 0 when it is not known. */
+  public double length(TableSchema table, int column) {
+    double rows = tables.rowsEstimate(table.storageId());
+    return rows == 0 ? 0 : length(table, column, rows);
+  }
+
+  private double length(TableSchema table, int column, double rows) {
+    return measured(table, column, rows, widths, Lengths::new).values;
+  }
+
   private Count count(TableSchema table, int column, SqlType type) {
     double rows = tables.rowsEstimate(table.storageId());
-    return measured(table, column, rows, counts, () -> new Values(type));
+    return rows < ROWS_MIN
+        ? new Count(0, 0, rows)
+        : measured(table, column, rows, counts, () -> new Values(type));
   }
 
   private Count measured(
@@ -138,9 +150,6 @@ public final class DistinctValues {
       double rows,
       Map<Column, Count> kept,
       Supplier<Sample> sample) {
-    if (rows < ROWS_MIN) {
-      return new Count(0, 0, rows);
-    }
     var key = new Column(table.storageId(), table.columns().get(column).columnId());
     Count known = kept.get(key);
     if (known == null || known.isOutdated(rows, clock)) {

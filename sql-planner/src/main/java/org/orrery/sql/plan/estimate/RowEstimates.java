@@ -452,15 +452,15 @@ public final class RowEstimates {
                   }
                 }
               });
-          return sources(rows, strings).stream().mapToDouble(this::width).max().orElse(-1);
+          return sources(rows, strings).stream().mapToDouble(this::length).max().orElse(-1);
         });
   }
 
   /** The average length of a column's strings; 0 when it is not known. */
-  private double width(ColumnSource column) {
+  private double length(ColumnSource column) {
     return column.plan() instanceof PhysicalPlan.TableScan scan
             && column.column() < scan.columns().size()
-        ? statistics.width(scan.table(), List.of(scan.columns().get(column.column())))
+        ? statistics.length(scan.table(), scan.columns().get(column.column()))
         : 0;
   }
 
