@@ -132,3 +132,21 @@ SELECT array_agg(a) FROM (VALUES ('{{{{{{1}}}}}}'::int[])) AS v (a);
 SELECT repeat('äb', 3), repeat('', 5), repeat('x', -1), length(repeat('abc', 100001));
 --> (repeat text, repeat text, repeat text, length int4)
 --> äbäbäb | «» | «» | 300003
+-- Rows that repeat a long array are sorted without a copy of it for each, be it sealed or hot, unnested or not.
+CREATE TABLE ramps AS
+  SELECT id, ARRAY(SELECT id * 100000 + n * 13 + n * n % 7 FROM generate_series(1, 3000) n) AS samples FROM generate_series(1, 40) id;
+--> 40 rows
+CHECKPOINT;
+SET temp_file_limit = '50MB';
+SELECT sum(samples[2]) FROM (SELECT samples FROM ramps, unnest(samples) v ORDER BY v % 1000, id OFFSET 119990) last;
+--> (sum int8)
+--> 38800300
+SELECT sum(samples[2]) FROM (SELECT samples FROM ramps, generate_series(id, 3000) v ORDER BY v, id OFFSET 119200) last;
+--> (sum int8)
+--> 61000600
+CREATE TABLE fresh AS TABLE ramps;
+--> 40 rows
+SELECT sum(samples[2]) FROM (SELECT samples FROM fresh, unnest(samples) v ORDER BY v % 1000, id OFFSET 119990) last;
+--> (sum int8)
+--> 38800300
+RESET temp_file_limit;

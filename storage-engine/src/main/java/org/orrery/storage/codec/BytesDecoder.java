@@ -264,7 +264,10 @@ final class BytesDecoder {
 
   private PackedBytes packed(DecodeCursor cursor, int size, int length) {
     Corruption.check(size <= cursor.remaining(), "compressed length");
-    UnreadFrame unread = size < UnreadFrame.BYTES_MIN ? null : cursor.leaveUnread(size, length);
+    // A frame of numbers may be tiny beside its array, which a sort would count in full.
+    boolean mayStay =
+        size >= UnreadFrame.BYTES_MIN || (size > 0 && cursor.peekByte() == FramedArrays.MARK);
+    UnreadFrame unread = mayStay ? cursor.leaveUnread(size, length) : null;
     if (unread != null) {
       isPartial = true;
       return unread;
