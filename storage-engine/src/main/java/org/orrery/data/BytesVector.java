@@ -582,6 +582,12 @@ public final class BytesVector extends Vector {
     }
   }
 
+  /** The part of {@link #retainedBytes} that another vector counts too. */
+  @SuppressWarnings("ReferenceEquality") // Equal bytes in another array take heap of their own.
+  public long bytesInCommon(BytesVector other) {
+    return data == other.data ? data.length : 0;
+  }
+
   @Override
   public long retainedBytes() {
     return data.length + packedBytes + 8L * offsets.length;

@@ -76,6 +76,34 @@ public final class BytesInterner {
         Arrays.copyOf(data, offsets[count]), Arrays.copyOf(offsets, Math.max(1, count) + 1));
   }
 
+  /** Like {@link #dictionary}, without a copy of the bytes; there must be a string. */
+  Dictionary view() {
+    return new Dictionary(data, Arrays.copyOf(offsets, count + 1));
+  }
+
+  /** The bytes of all strings. */
+  int byteCount() {
+    return offsets[count];
+  }
+
+  /**
+   * Lets rows from {@code at} on refer to the strings with some numbers, as the rows before them
+   * must already. Returns the bytes of these strings.
+   */
+  long refer(int[] ids, int first, int rowCount, BytesVector target, int at) {
+    target.shareFixed(data);
+    int[] starts = target.offsets();
+    int[] sizes = target.lengths();
+    long bytes = 0;
+    for (int i = 0; i < rowCount; i++) {
+      int id = ids[first + i];
+      starts[at + i] = offsets[id];
+      sizes[at + i] = offsets[id + 1] - offsets[id];
+      bytes += sizes[at + i];
+    }
+    return bytes;
+  }
+
   /** The strings with some numbers, and NULL for NULL. */
   BytesVector strings(LongVector ids, int rowCount) {
     var shared = new BytesVector(rowCount);

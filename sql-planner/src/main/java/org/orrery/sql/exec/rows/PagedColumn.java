@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.rows;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -33,12 +32,6 @@ public final class PagedColumn {
   /** Codes cost time for each position of the target, so fewer rows than this part are copied. */
   private static final int SPARSE_DIVISOR = 16;
 
-  /** Strings of this length are worth a look whether the pages hold few of them, many times. */
-  private static final int LONG_STRING_BYTES = 128;
-
-  /** Such strings become a dictionary at once if each stands for so many rows, on average. */
-  private static final int ROWS_A_RUN_MIN = 16;
-
   /** The strings of fewer pages are in the processor's cache anyway. */
   private static final int CACHED_PAGES_MAX = 16;
 
@@ -60,12 +53,13 @@ public final class PagedColumn {
   private final @Nullable AtomicLong readsWhilePacked;
 
   private final AtomicLong readsBeforeCodes;
-  private final AtomicBoolean hasLookedForRuns = new AtomicBoolean();
   private volatile @Nullable Coded coded;
 
-  private record Coded(Dictionary dictionary, int[] codes) {}
+  /** The strings as a dictionary, and each row's code. */
+  record Coded(Dictionary dictionary, int[] codes) {}
 
-  PagedColumn(Vector[] pages, int rowCount) {
+  PagedColumn(Vector[] pages, int rowCount, @Nullable Coded coded) {
+    this.coded = coded;
     this.pages = pages;
     this.rowCount = rowCount;
     this.nulls = pages.length == 1 ? pages[0].nulls() : nulls(pages);
@@ -208,11 +202,6 @@ public final class PagedColumn {
       int from = rows[i] & POSITION_MASK;
       bytes += page.isNull(from) ? 0 : page.lengths()[from];
     }
-    if (bytes > (long) LONG_STRING_BYTES * count
-        && !hasLookedForRuns.getAndSet(true)
-        && hasFewRuns()) {
-      coded = interned();
-    }
     target.expect(bytes);
     if (pages.length > CACHED_PAGES_MAX) {
       fetch(rows, positions, count, target.lengths());
@@ -252,23 +241,6 @@ public final class PagedColumn {
       }
     }
     return coded;
-  }
-
-  /** Whether most rows share the string of the row before, as those of a constant do. */
-  private boolean hasFewRuns() {
-    long runs = 0;
-    long bytes = 0;
-    for (int row = 0; row < rowCount; row++) {
-      var page = (BytesVector) page(row);
-      int position = row & POSITION_MASK;
-      if (!page.isNull(position) && !repeats(page, position)) {
-        bytes += page.lengths()[position];
-        if (++runs * ROWS_A_RUN_MIN > rowCount || bytes > CODED_BYTES_MAX) {
-          return false;
-        }
-      }
-    }
-    return true;
   }
 
   private static boolean repeats(BytesVector page, int position) {

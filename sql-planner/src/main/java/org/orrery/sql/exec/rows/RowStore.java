@@ -3,12 +3,14 @@ package org.orrery.sql.exec.rows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.data.Batch;
+import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.SqlType;
 
@@ -45,6 +47,9 @@ public final class RowStore implements AutoCloseable {
   private int capacity;
   private int weighedPages;
   private long weighedBytes;
+
+  /** By column; null until a long string has come. */
+  private @Nullable SharedStrings @Nullable [] shared;
 
   /** A batch of rows, in memory or in the file or both. */
   private static final class Page {
@@ -127,11 +132,48 @@ public final class RowStore implements AutoCloseable {
       int start = (int) (rowCount % ROWS);
       int count = Math.min(ROWS - start, end - done);
       for (int column = 0; column < page.length; column++) {
-        VectorCopy.append(batch, column, done, count, page[column], start);
+        if (!appendShared(column, batch.column(column), batch.selection(), done, count)) {
+          VectorCopy.append(batch, column, done, count, page[column], start);
+        }
       }
       rowCount += count;
       done += count;
     }
+  }
+
+  /** Whether some rows of a column have been appended without a copy of their strings. */
+  private boolean appendShared(
+      int column, Vector source, int @Nullable [] selection, int first, int count) {
+    if (!(source instanceof BytesVector strings)) {
+      return false;
+    }
+    SharedStrings known = shared == null ? null : shared[column];
+    if (known == null) {
+      if (file != null || !RepeatWatch.seesLong(strings, selection, first, count)) {
+        return false;
+      }
+      known = new SharedStrings(this, column);
+      shared = shared == null ? new SharedStrings[types.size()] : shared;
+      shared[column] = known;
+    }
+    return known.append(strings, selection, first, count);
+  }
+
+  /** Gives the page of a row another vector with the same values. */
+  void replace(int row, int column, Vector values) {
+    pageOf(row)[column] = values;
+    weighedPages = 0;
+    weighedBytes = 0;
+  }
+
+  private @Nullable CodedStrings coded(int column) {
+    SharedStrings strings = shared == null ? null : shared[column];
+    return strings == null ? null : strings.coded();
+  }
+
+  /** Whether a column keeps each of its strings once, and none of them packed. */
+  public boolean sharesStrings(int column) {
+    return coded(column) != null;
   }
 
   /**
@@ -144,22 +186,28 @@ public final class RowStore implements AutoCloseable {
     }
     var all = new RowStore(parts.getFirst().types);
     for (RowStore part : parts) {
-      all.pages.addAll(part.pages.subList(0, part.rowCount() / ROWS));
+      all.pages.addAll(part.pages.subList(0, part.movablePages()));
     }
     all.rowCount = (long) all.pages.size() * ROWS;
     for (RowStore part : parts) {
-      if (part.rowCount() % ROWS > 0) {
-        all.append(new Batch(part.pageOf(part.rowCount() - 1), part.rowCount() % ROWS));
+      for (int row = part.movablePages() * ROWS; row < part.rowCount(); row += ROWS) {
+        all.append(new Batch(part.pageOf(row), Math.min(ROWS, part.rowCount() - row)));
       }
     }
     return all;
+  }
+
+  /** The full pages; none if they share strings, which another store has to learn. */
+  private int movablePages() {
+    return IntStream.range(0, types.size()).anyMatch(this::sharesStrings) ? 0 : rowCount() / ROWS;
   }
 
   /** A column of the rows that are in the store now, none of which may be in a file. */
   public PagedColumn paged(int column) {
     var vectors = new Vector[pages.size()];
     Arrays.setAll(vectors, number -> page(number)[column]);
-    return new PagedColumn(vectors, rowCount());
+    CodedStrings strings = coded(column);
+    return new PagedColumn(vectors, rowCount(), strings == null ? null : strings.view());
   }
 
   /** Appends one row, which is at {@code position} of a batch; returns its number. */
@@ -168,7 +216,9 @@ public final class RowStore implements AutoCloseable {
     int number = rowCount();
     int row = number % ROWS;
     for (int column = 0; column < page.length; column++) {
-      page[column].copyFrom(source[column], position, row);
+      if (!appendShared(column, source[column], null, position, 1)) {
+        page[column].copyFrom(source[column], position, row);
+      }
     }
     rowCount++;
     return number;
@@ -191,7 +241,11 @@ public final class RowStore implements AutoCloseable {
       Vector[] larger = VectorCopy.allocate(types, capacity);
       Vector[] page = page(pages.size() - 1);
       for (int column = 0; column < page.length; column++) {
-        VectorCopy.gather(page[column], null, 0, used, larger[column], 0);
+        if (page[column].capacity() >= capacity) {
+          larger[column] = page[column];
+        } else {
+          VectorCopy.gather(page[column], null, 0, used, larger[column], 0);
+        }
       }
       pages.getLast().columns = larger;
     }
@@ -219,6 +273,7 @@ public final class RowStore implements AutoCloseable {
   /** Appends rows without a copy, behind full pages. No rows may follow a page that is not full. */
   public void adopt(Vector[] page, int count) {
     Invariant.check(rowCount == (long) pages.size() * ROWS, "the earlier pages are full");
+    shared = null;
     addPage(page);
     capacity = count;
     rowCount += count;
@@ -240,9 +295,17 @@ public final class RowStore implements AutoCloseable {
     return file != null;
   }
 
-  /** Bytes of all rows, in memory or in the file, roughly. */
+  /** Bytes of all rows, in memory or in the file, roughly; a shared string counts for each row. */
   public long valueBytes() {
-    return file == null ? retainedBytes() : file.position();
+    if (file != null) {
+      return file.position();
+    }
+    long bytes = retainedBytes();
+    for (int column = 0; shared != null && column < shared.length; column++) {
+      SharedStrings strings = shared[column];
+      bytes += strings == null ? 0 : strings.valueBytes();
+    }
+    return bytes;
   }
 
   private Vector[] page(int number) {
@@ -347,14 +410,33 @@ public final class RowStore implements AutoCloseable {
     if (pages.isEmpty()) {
       return 0;
     }
-    long last = Vector.retainedBytes(page(pages.size() - 1));
+    int last = pages.size() - 1;
     if (file != null) {
-      return (1L + cached.length) * last + (long) PAGE_BYTES * pages.size() + file.retainedBytes();
+      return (1L + cached.length) * Vector.retainedBytes(page(last))
+          + (long) PAGE_BYTES * pages.size()
+          + file.retainedBytes();
     }
-    while (weighedPages < pages.size() - 1) {
-      weighedBytes += Vector.retainedBytes(page(weighedPages++));
+    while (weighedPages < last) {
+      weighedBytes += weight(weighedPages++);
     }
-    return weighedBytes + last;
+    long bytes = weighedBytes + weight(last);
+    for (int column = 0; shared != null && column < shared.length; column++) {
+      CodedStrings strings = coded(column);
+      bytes += strings == null ? 0 : strings.retainedBytes();
+    }
+    return bytes;
+  }
+
+  /** The heap of a page in memory, without the strings that it shares with the page before. */
+  private long weight(int number) {
+    Vector[] page = page(number);
+    long bytes = Vector.retainedBytes(page);
+    for (int column = 0; number > 0 && column < page.length; column++) {
+      if (page[column] instanceof BytesVector strings) {
+        bytes -= strings.bytesInCommon((BytesVector) page(number - 1)[column]);
+      }
+    }
+    return bytes;
   }
 
   /** Goes through the store batch by batch. */

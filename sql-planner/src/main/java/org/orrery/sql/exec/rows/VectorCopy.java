@@ -73,7 +73,8 @@ public final class VectorCopy {
     nulls(source, selection, first, count, target, targetRow);
   }
 
-  private static void nulls(
+  /** Copies only the NULLs of what {@link #gather} copies. */
+  static void nulls(
       Vector source,
       int @Nullable [] selection,
       int first,

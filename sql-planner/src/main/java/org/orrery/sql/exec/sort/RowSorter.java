@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.sort;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
@@ -24,8 +25,8 @@ public final class RowSorter implements AutoCloseable {
   private final LongRowSlices slices = new LongRowSlices();
   private RowStore rows;
 
-  /** The bytes of the rows' strings that stay in their files while the rows are sorted. */
-  private long unreadBytes;
+  /** By column, the bytes of the strings that stay in their files while the rows are sorted. */
+  private final long[] unreadBytes;
 
   private @Nullable SortedRuns runs;
   private @Nullable CopiedAhead copies;
@@ -37,14 +38,19 @@ public final class RowSorter implements AutoCloseable {
     this.context = context;
     this.memory = context.memory().share("A sort");
     this.rows = new RowStore(types);
+    this.unreadBytes = new long[types.size()];
   }
 
   /** Adds the selected rows of a batch. */
   public void add(Batch batch) {
     rows.append(batch);
-    for (int column = 0; column < batch.columns().length; column++) {
+    for (int column = 0; column < unreadBytes.length; column++) {
       long own = PackedViews.unreadBytes(batch, column);
-      unreadBytes += own > 0 && !isKey(column) ? own : 0;
+      if (rows.sharesStrings(column)) {
+        unreadBytes[column] = 0;
+      } else if (own > 0 && !isKey(column)) {
+        unreadBytes[column] += own;
+      }
     }
     count(SortedRows.SCRATCH_BYTES);
     if (memory.isTight()) {
@@ -64,14 +70,18 @@ public final class RowSorter implements AutoCloseable {
   }
 
   private void count(long scratchBytes) {
-    memory.set(rows.retainedBytes() - unreadBytes + scratchBytes * rows.rowCount());
+    long bytes = rows.retainedBytes() + scratchBytes * rows.rowCount();
+    for (long unread : unreadBytes) {
+      bytes -= unread;
+    }
+    memory.set(bytes);
   }
 
   private void spill() {
     runs = runs == null ? new SortedRuns(types, order, memory, context) : runs;
     RowStore full = rows;
     rows = new RowStore(types);
-    unreadBytes = 0;
+    Arrays.fill(unreadBytes, 0);
     runs.add(full);
   }
 

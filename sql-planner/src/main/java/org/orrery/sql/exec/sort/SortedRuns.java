@@ -58,7 +58,7 @@ final class SortedRuns implements AutoCloseable {
 
   /** Sorts rows and writes them as the next run. */
   void add(RowStore rows) {
-    rowBytes = Math.max(rowBytes, rows.retainedBytes() / Math.max(1, rows.rowCount()));
+    rowBytes = Math.max(rowBytes, rows.valueBytes() / Math.max(1, rows.rowCount()));
     write(SortedRows.sort(rows, order, context)::next, 0);
     memory.set(0);
     while (true) {

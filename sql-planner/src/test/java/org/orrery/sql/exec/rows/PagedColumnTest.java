@@ -13,7 +13,7 @@ class PagedColumnTest {
     var page = new BytesVector(2);
     page.setString(0, "x".repeat(100_000));
     page.setNull(1);
-    var column = new PagedColumn(new Vector[] {page}, 2);
+    var column = new PagedColumn(new Vector[] {page}, 2, null);
     var batches = new BytesVector[3];
 
     for (int i = 0; i < batches.length; i++) {
