@@ -1,7 +1,9 @@
 package org.orrery.sql.function.array;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.TypeOrder;
@@ -16,7 +18,11 @@ final class ElementSet {
 
   private final ArrayValue array;
   private int @Nullable [] sorted;
+  private long @Nullable [] sortedNumbers;
   private int searches;
+
+  /** Whether it has been asked for an overlap, so that it is likely to be asked again. */
+  private boolean isShared;
 
   ElementSet(ArrayValue array) {
     this.array = array;
@@ -33,7 +39,20 @@ final class ElementSet {
   }
 
   private boolean has(Vector values, int row) {
-    return indexOf(values, row) >= 0;
+    if (searches < SEARCHES_BEFORE_SORT || !(values instanceof LongVector numbers)) {
+      return indexOf(values, row) >= 0;
+    }
+    sortedNumbers = sortedNumbers == null ? sortNumbers() : sortedNumbers;
+    return Arrays.binarySearch(sortedNumbers, numbers.getLong(row)) >= 0;
+  }
+
+  private long[] sortNumbers() {
+    var elements = (LongVector) array.elements();
+    return IntStream.range(0, array.count())
+        .filter(i -> !elements.isNull(i))
+        .mapToLong(elements::getLong)
+        .sorted()
+        .toArray();
   }
 
   /** The subscript of the first element that is a value, in an array of one dimension; or null. */
@@ -69,9 +88,16 @@ final class ElementSet {
     return found;
   }
 
-  /** Whether an element is in both sets; those of the smaller one are looked up. */
+  /**
+   * Whether an element is in both sets. The one that rows share is searched, since it is sorted
+   * once; else the larger one.
+   */
   boolean overlaps(ElementSet other) {
-    return array.count() > other.array.count() ? hasAny(other.array) : other.hasAny(array);
+    boolean isSearched =
+        isShared == other.isShared ? array.count() > other.array.count() : isShared;
+    isShared = true;
+    other.isShared = true;
+    return isSearched ? hasAny(other.array) : other.hasAny(array);
   }
 
   private boolean hasAny(ArrayValue other) {
