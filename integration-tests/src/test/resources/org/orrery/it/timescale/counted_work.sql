@@ -970,3 +970,26 @@ SELECT answer, scans < 10 AS few FROM work_of('WITH RECURSIVE t AS (SELECT id FR
   SELECT sum((SELECT count(*) FROM t WHERE t.id < p.id)) FROM parents p', 'articles');
 --> (answer text, few bool)
 --> {(26129)} | t
+
+-- A search and its ranks take the documents that an index keeps.
+CREATE SEQUENCE parsed;
+CREATE FUNCTION count_parse() RETURNS bigint LANGUAGE sql AS $$ SELECT nextval('parsed') $$;
+CREATE FUNCTION document_of(body text) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE AS
+  $$ BEGIN PERFORM count_parse(); RETURN to_tsvector('english', body); END $$;
+CREATE TABLE reports AS SELECT g AS id, 'pump ' || g % 10 || ' is running hot' AS body FROM generate_series(1, 500) g;
+--> 500 rows
+CREATE INDEX ON reports USING gin (document_of(body));
+SELECT setval('parsed', 1);
+--> (setval int8)
+--> 1
+SELECT count(*), max(ts_rank(document_of(body), q)) > 0 AS is_ranked FROM reports, to_tsquery('english', '3 & ru:*') q WHERE document_of(body) @@ q;
+--> (count int8, is_ranked bool)
+--> 50 | t
+SELECT count(*) FROM parents WHERE id IN (SELECT id FROM reports WHERE document_of(body) @@ 'pump <-> 4');
+--> (count int8)
+--> 30
+UPDATE reports SET id = -id WHERE document_of(body) @@ 'pump & 5';
+--> 50 rows
+SELECT last_value FROM parsed;
+--> (last_value int8)
+--> 1

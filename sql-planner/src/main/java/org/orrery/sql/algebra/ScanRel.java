@@ -10,13 +10,14 @@ import org.orrery.sql.exec.plan.KeptExpression;
 
 /**
  * Reads a table or built-in relation: its live columns in order, then, when {@code withRowIds},
- * chunk id and row id as int8.
+ * chunk id and row id as int8, and last the {@link #given} expressions.
  */
 public final class ScanRel extends AbstractRelNode {
   private final Relation relation;
   private final boolean withRowIds;
   private final List<KeptExpression> kept;
   private final List<KeptExpression> partitionKeys;
+  private List<KeptExpression> given = List.of();
 
   /**
    * A scan with the given row type.
@@ -43,6 +44,23 @@ public final class ScanRel extends AbstractRelNode {
     return kept;
   }
 
+  /** The kept expressions whose values come last. */
+  public List<KeptExpression> given() {
+    return given;
+  }
+
+  /** A scan that also gives the values of some kept expressions. */
+  public ScanRel giving(List<KeptExpression> some) {
+    var types = (PgTypeFactory) getCluster().getTypeFactory();
+    var fields = types.builder().addAll(getRowType().getFieldList());
+    some.forEach(each -> fields.add("$kept" + each.column(), types.of(each.type())));
+    var wider =
+        new ScanRel(
+            getCluster(), relation, withRowIds, kept, partitionKeys, fields.uniquify().build());
+    wider.given = List.copyOf(some);
+    return wider;
+  }
+
   /** Expressions by which the tables above this one are partitioned. No column keeps them. */
   public List<KeptExpression> partitionKeys() {
     return partitionKeys;
@@ -60,6 +78,9 @@ public final class ScanRel extends AbstractRelNode {
 
   @Override
   public RelWriter explainTerms(RelWriter writer) {
-    return super.explainTerms(writer).item("relation", relation.oid()).item("rowIds", withRowIds);
+    return super.explainTerms(writer)
+        .item("relation", relation.oid())
+        .item("rowIds", withRowIds)
+        .itemIf("given", given.size(), !given.isEmpty());
   }
 }

@@ -17,12 +17,18 @@ import org.orrery.sql.exec.plan.Exprs;
 public final class UnreadColumns {
   private final Supplier<ColumnUse> use;
   private final Expr condition;
-  private int rowsBefore = DeferredInput.ROWS_BEFORE;
+  private int rowsBefore;
   private int[] unread = {};
   private Vector[] nulls = {};
 
   /** The columns of a condition that a reader has no use for. */
   public UnreadColumns(Expr condition, Supplier<ColumnUse> use) {
+    this(condition, use, DeferredInput.ROWS_BEFORE);
+  }
+
+  /** The same from the batch on that has the so-manyth row. */
+  public UnreadColumns(Expr condition, Supplier<ColumnUse> use, int rowsBefore) {
+    this.rowsBefore = rowsBefore;
     this.condition = condition;
     this.use = use;
   }

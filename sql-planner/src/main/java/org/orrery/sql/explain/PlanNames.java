@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.form.FormatSettings;
 import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.Relation;
@@ -19,6 +20,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.FewOuterRows;
 import org.orrery.sql.exec.plan.GapFill;
+import org.orrery.sql.exec.plan.KeptExpression;
 import org.orrery.sql.exec.plan.Modify;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -192,7 +194,8 @@ final class PlanNames {
     String alias = isQualified ? alias(plan) : null;
     String prefix = alias == null ? "" : Deparser.identifier(alias) + ".";
     if (relation(plan) != null) {
-      return scanned(plan).stream().map(each -> prefix + Deparser.identifier(each)).toList();
+      List<String> names = Each.mapped(scanned(plan), each -> prefix + Deparser.identifier(each));
+      return plan instanceof PhysicalPlan.TableScan scan ? withKept(names, scan, prefix) : names;
     }
     List<String> read = plan instanceof PhysicalPlan.Spool ? List.of() : read(plan, isQualified);
     var all = new ArrayList<>(read);
@@ -224,6 +227,20 @@ final class PlanNames {
       case Modify _, PhysicalPlan.RecursiveUnion _, GapFill _ -> all.clear();
       default -> {
         // It gives columns that it reads, from the first on.
+      }
+    }
+    return all;
+  }
+
+  /** A scan's names, with the expressions of indexes in the place of the columns that keep them. */
+  private List<String> withKept(List<String> names, PhysicalPlan.TableScan scan, String prefix) {
+    var all = new ArrayList<>(names);
+    for (KeptExpression kept : scan.indexes().kept()) {
+      int place = scan.columns().indexOf(kept.column());
+      if (place >= 0) {
+        List<String> stored =
+            Each.mapped(scan.table().columns(), each -> prefix + Deparser.identifier(each.name()));
+        all.set(place, text(kept.value(), stored));
       }
     }
     return all;

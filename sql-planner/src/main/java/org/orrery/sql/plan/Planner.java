@@ -60,6 +60,8 @@ public final class Planner {
           return holds == null ? value : rex.makeLiteral(holds);
         });
     context.assume(decided.values());
+    context.lowerBy(
+        value -> new RexLowering(context, new PlanLowering(context)).lower(value, field -> field));
     PhysicalPlan plan =
         SharedLowering.statement(LogicalOptimizer.optimized(bound, context), context);
     return new AttributeOrder(context).kept(plan);

@@ -89,6 +89,14 @@ final class ScanLowering {
         types.add(entries.get(i).type());
       }
     }
+    int firstGiven = columns.length - scan.given().size();
+    for (int i = 0; i < scan.given().size(); i++) {
+      if (needed.get(firstGiven + i)) {
+        columns[firstGiven + i] = wanted.size();
+        wanted.add(scan.given().get(i).column());
+        types.add(scan.given().get(i).type());
+      }
+    }
     int rowName = entries.size();
     boolean namesRows = scan.withRowIds() && (needed.get(rowName) || needed.get(rowName + 1));
     if (namesRows) {

@@ -48,12 +48,13 @@ public final class LogicalOptimizer {
             });
     if (!Rels.has(withSubqueries, node -> node instanceof Filter) && !joins(withSubqueries)) {
       // The other rewrites are about conditions and joins.
-      return lifted(Pushdown.of(RowFields.taken(Pushdown.of(withSubqueries))), context);
+      RelNode pushed = Pushdown.of(RowFields.taken(Pushdown.of(withSubqueries)));
+      return KeptDocuments.read(lifted(pushed, context), context);
     }
     RelNode switched = Switches.decided(OneRowJoins.removed(withSubqueries), context);
     RelNode plain = ConstantConditions.decided(switched, context);
     RelNode optimized = rewrite(GuardedValues.of(plain), context);
-    return joins(optimized) ? rejoined(optimized, context) : optimized;
+    return KeptDocuments.read(joins(optimized) ? rejoined(optimized, context) : optimized, context);
   }
 
   private static boolean joins(RelNode plan) {

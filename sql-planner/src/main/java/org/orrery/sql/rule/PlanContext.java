@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
@@ -46,6 +47,7 @@ public final class PlanContext {
   private final RowEstimates estimates;
   private final AtomicInteger nextCorrelation;
   private UnaryOperator<RexNode> given = UnaryOperator.identity();
+  private @Nullable Function<RexNode, Expr> lowering;
   private @Nullable RelNode outermostLimit;
   private Map<Expr, Expr.Constant> values = Map.of();
 
@@ -76,6 +78,16 @@ public final class PlanContext {
   /** A switch or a count as a constant; the value itself if the plan must serve any. */
   RexNode decided(RexNode value) {
     return given.apply(value);
+  }
+
+  /** Lets rules compare expressions with those of indexes, which are lowered already. */
+  public void lowerBy(Function<RexNode, Expr> function) {
+    lowering = function;
+  }
+
+  /** An expression without subqueries as it would run; null without {@link #lowerBy}. */
+  @Nullable Expr lowered(RexNode value) {
+    return lowering == null ? null : lowering.apply(value);
   }
 
   /** Whether a node of the bound statement limits the statement's own rows. */

@@ -9,7 +9,7 @@ import org.orrery.data.type.SqlType;
 
 /**
  * The sort of terms that an index takes from a column's values. The numbers appear in names of
- * files, so a kind whose terms change gets a new one; 4 is retired.
+ * files, so a kind whose terms change gets a new one; 4 and 16 are retired.
  */
 public enum TermKind {
   /** The elements of an array. */
@@ -19,7 +19,7 @@ public enum TermKind {
   /** The same without what {@code ?} finds. */
   JSON_PATHS(3, false, Set.of("@>", "@?", "@@")),
   /** The words of a document. */
-  WORDS(16, false, Set.of("@@")),
+  WORDS(19, false, Set.of("@@")),
   /** Groups of three characters of a text. */
   TRIGRAMS(5, false, Set.of("~~", "~~*", "~", "~*", "=", "%", "%>", "<%", "%>>", "<<%")),
   /** The keys and pairs of an hstore. */

@@ -51,6 +51,13 @@ public final class TermQueries {
     };
   }
 
+  /** Whether the query for an operand finds no rows but those that satisfy the operator. */
+  public static boolean isExact(TermKind kind, Object value) {
+    return kind == TermKind.WORDS
+        && value instanceof byte[] bytes
+        && Words.isExact(TsQuery.read(bytes, 0, bytes.length).root());
+  }
+
   private static String text(byte[] bytes) {
     return new String(bytes, StandardCharsets.UTF_8);
   }

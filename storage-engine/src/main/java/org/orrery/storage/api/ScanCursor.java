@@ -24,6 +24,14 @@ public interface ScanCursor extends RowFacts, AutoCloseable {
    */
   int @Nullable [] gaps();
 
+  /**
+   * The {@linkplain ScanRequest.TermCondition#proof bits} of the conditions that all visible rows
+   * of the block satisfy, since an index has said so.
+   */
+  default long proofs() {
+    return 0;
+  }
+
   /** Whether an index has found the block's rows, which are copied together from other blocks. */
   default boolean isGathered() {
     return false;

@@ -280,8 +280,10 @@ public record ScanRequest(
    * @param column position in {@link TableSchema#columns()}
    * @param kind of the index, which the column has
    * @param query finds all rows that satisfy the condition
+   * @param proof a bit of its own for {@link ScanCursor#proofs} if the query finds no other rows;
+   *     else 0
    */
-  public record TermCondition(int column, TermKind kind, TermQuery query) {}
+  public record TermCondition(int column, TermKind kind, TermQuery query, long proof) {}
 
   /**
    * {@code low <= column <= high} and the column is not NULL. Values are as of {@link

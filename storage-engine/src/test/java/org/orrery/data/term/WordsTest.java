@@ -2,8 +2,10 @@ package org.orrery.data.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.orrery.data.BytesVector;
@@ -33,6 +35,43 @@ class WordsTest {
         assertThat(finds(word, prefix, true)).as(prefix).isTrue();
       }
     }
+  }
+
+  private static boolean isExact(String word) {
+    return Words.isExact(new TsQuery.Word(word, 0, false));
+  }
+
+  @Test
+  void shortWordsOfOneAlphabetAreSpelledOut() {
+    assertThat(List.of("p", "error500", "10.0.0.1", "connection", "à", "ошибка", "σφάλμα", "خطأ"))
+        .allMatch(WordsTest::isExact);
+    assertThat(List.of("connections", "Error", "ошибка5", "错误", "`", "é5"))
+        .noneMatch(WordsTest::isExact);
+  }
+
+  /** The characters share their low bits, which are all that the beginning of a term has. */
+  @Test
+  void aWordThatIsSpelledOutHasATermOfItsOwn() {
+    List<String> alphabets =
+        List.of("aq!1p0 `", "aqáñpðà`", "сбрРСа", "αρπΠΡ", "בסאנ", "اهفء", "aáс错😀A");
+    var random = new SplittableRandom(3);
+    var words = new HashMap<TermQuery, String>();
+    int spelledCount = 0;
+    for (int i = 0; i < 200_000; i++) {
+      int[] letters = alphabets.get(random.nextInt(alphabets.size())).codePoints().toArray();
+      var text = new StringBuilder();
+      random
+          .ints(random.nextInt(1, 13), 0, letters.length)
+          .forEach(at -> text.appendCodePoint(letters[at]));
+      String word = text.toString();
+      TermQuery term = Words.query(new TsQuery(new TsQuery.Word(word, 0, false)));
+      String other = words.putIfAbsent(Objects.requireNonNull(term), word);
+      spelledCount += isExact(word) ? 1 : 0;
+      if (other != null && (isExact(word) || isExact(other))) {
+        assertThat(word).isEqualTo(other);
+      }
+    }
+    assertThat(spelledCount).isBetween(50_000, 150_000);
   }
 
   @Test

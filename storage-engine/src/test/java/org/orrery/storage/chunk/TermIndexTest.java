@@ -91,7 +91,7 @@ class TermIndexTest {
         snapshot,
         List.of(),
         null,
-        List.of(new TermCondition(1, KIND, query)),
+        List.of(new TermCondition(1, KIND, query, 0)),
         List.of());
   }
 

@@ -103,6 +103,11 @@ final class PortionCursor implements ScanCursor {
   }
 
   @Override
+  public long proofs() {
+    return all.proofs();
+  }
+
+  @Override
   public int visibleCount() {
     return keptCount;
   }

@@ -3,6 +3,7 @@ package org.orrery.sql.exec.scan;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,8 @@ import org.orrery.base.error.OrreryException;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.LongVector;
+import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.derived.Derivation;
 import org.orrery.sql.exec.derived.DerivedConditions;
@@ -40,6 +43,9 @@ final class ScanFilter {
   /** Where rows in and out of a range take turns more often, they are quicker one by one. */
   private static final int RUN_ROWS_MIN = 32;
 
+  /** At most this part of a block's rows is few. */
+  private static final int FEW_DIVISOR = 2;
+
   private final List<Range> ranges;
   private final @Nullable KeyTests keys;
   private final List<Condition> rest;
@@ -50,6 +56,12 @@ final class ScanFilter {
   private int rowsBeforeDeriving = DeferredInput.ROWS_BEFORE;
   private @Nullable DerivedConditions derived;
 
+  /** By column of the scan, whether it has strings. */
+  private final boolean[] hasStrings;
+
+  /** The rows that have reached the present conjunct, if it reads strings and they are few. */
+  private @Nullable Batch few;
+
   /** Values from {@code low} to {@code high}, both included, of a column of the output. */
   private record Range(int column, long low, long high) {}
 
@@ -58,16 +70,27 @@ final class ScanFilter {
    *
    * @param wantsNull whether it is IS NULL of a column
    * @param wantsValue whether it is IS NOT NULL of a column
+   * @param proof the bit by which storage says that a block's rows satisfy it; 0 for none
    */
   private record Condition(
-      Expr conjunct, Evaluator test, int[] columns, boolean wantsNull, boolean wantsValue) {}
+      Expr conjunct,
+      Evaluator test,
+      int[] columns,
+      boolean wantsNull,
+      boolean wantsValue,
+      long proof) {}
 
   private ScanFilter(
       List<Range> ranges,
       @Nullable KeyTests keys,
       List<Condition> rest,
       List<Expr> conjuncts,
+      List<SqlType> types,
       ExpressionCompiler expressions) {
+    this.hasStrings = new boolean[types.size()];
+    for (int column = 0; column < hasStrings.length; column++) {
+      hasStrings[column] = types.get(column).kind() == PhysicalKind.BYTES;
+    }
     this.expressions = expressions;
     this.late = new LateError(conjuncts);
     this.order = new ConditionOrder(conjuncts);
@@ -97,7 +120,7 @@ final class ScanFilter {
     if (scan.filter() == null && !isOfWindow) {
       return keys == null
           ? null
-          : new ScanFilter(List.of(), keys, List.of(), List.of(), expressions);
+          : new ScanFilter(List.of(), keys, List.of(), List.of(), List.of(), expressions);
     }
     var isRanged = new boolean[scan.columns().size()];
     List<Expr> rest = new ArrayList<>();
@@ -142,9 +165,10 @@ final class ScanFilter {
               expressions.forScan(conjunct).compile(conjunct),
               inputs,
               test != null && !test.isNegated(),
-              test != null && test.isNegated()));
+              test != null && test.isNegated(),
+              TermConditions.proofOf(conjunct, scan)));
     }
-    return new ScanFilter(ranges, keys, conditions, rest, expressions);
+    return new ScanFilter(ranges, keys, conditions, rest, scan.columnTypes(), expressions);
   }
 
   private static int[] inputs(Expr expression, int columnCount) {
@@ -215,12 +239,32 @@ final class ScanFilter {
     Columns columns = source::load;
     isWeighed = order.beginBlock();
     try {
-      return select(block, batch, columns, target);
+      return select(block, batch, columns, target, true);
     } catch (OrreryException e) {
-      Batch before = late.rowsBefore(e, batch, row -> select(block, row, columns, target));
+      Batch before = late.rowsBefore(e, batch, row -> select(block, row, columns, target, false));
       System.arraycopy(requireNonNull(before.selection()), 0, target, 0, before.size());
-      return select(block, before, columns, target);
+      return select(block, before, columns, target, false);
     }
+  }
+
+  /**
+   * The only rows whose strings have to be unpacked of a column that is being loaded; null for all.
+   * No later conjunct and no reader of the scan gets other rows.
+   */
+  @Nullable Batch fewRows(int column) {
+    return few != null && hasStrings[column] ? few : null;
+  }
+
+  private @Nullable Batch fewOf(Batch batch, Condition reader, int @Nullable [] rows, int count) {
+    if (rows != null && count * FEW_DIVISOR <= batch.rowCount()) {
+      for (int column : reader.columns()) {
+        if (hasStrings[column]) {
+          // The conjunct may write over its selection before it reads all its columns.
+          return batch.at(Arrays.copyOf(rows, count), count);
+        }
+      }
+    }
+    return null;
   }
 
   /** Throws the error of a row that comes behind the rows that {@link #filter} has let pass. */
@@ -228,7 +272,10 @@ final class ScanFilter {
     late.raise();
   }
 
-  private int select(ScanCursor block, Batch batch, Columns columns, int[] target) {
+  /** Rows that are tested again after an error are not all rows, so {@code isFirst} is false. */
+  private int select(
+      ScanCursor block, Batch batch, Columns columns, int[] target, boolean isFirst) {
+    few = null;
     if ((keys != null && keys.exclude(block)) || lacksNulls(block)) {
       return 0;
     }
@@ -266,17 +313,24 @@ final class ScanFilter {
     }
     for (int place = 0; place < rest.size() && count > 0; place++) {
       int i = order.at(place);
-      if (rest.get(i).wantsValue() && hasNoNull(block, rest.get(i))) {
+      if (isKnown(rest.get(i), block)) {
         continue;
       }
+      few = isFirst ? fewOf(batch, rest.get(i), selection, count) : null;
       int kept = test(i, batch, columns).filter(batch, selection, count, target);
       if (isWeighed) {
-        order.weigh(i, batch, rest.get(i).columns());
+        order.weigh(i, few == null ? batch : few, rest.get(i).columns());
       }
       selection = kept < count ? target : selection;
       count = kept;
     }
     return count;
+  }
+
+  /** Whether statistics or an index say that all rows of a block satisfy a conjunct. */
+  private static boolean isKnown(Condition condition, ScanCursor block) {
+    return (condition.wantsValue() && hasNoNull(block, condition))
+        || (condition.proof() != 0 && (block.proofs() & condition.proof()) != 0);
   }
 
   /** The evaluator of a conjunct, ready for a batch. */
@@ -290,7 +344,7 @@ final class ScanFilter {
       columns.load(column);
     }
     if (derived != null && derived.takesOver(conjunct, batch)) {
-      order.weigh(conjunct, batch, condition.columns());
+      order.weigh(conjunct, few == null ? batch : few, condition.columns());
     }
     return condition.test();
   }

@@ -17,7 +17,9 @@ import org.orrery.data.LongVector;
 import org.orrery.data.PhysicalKind;
 import org.orrery.data.RowSelection;
 import org.orrery.data.Vector;
+import org.orrery.data.term.TermKind;
 import org.orrery.sql.exec.ColumnUse;
+import org.orrery.sql.exec.DeferredInput;
 import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.LongRowSlices;
 import org.orrery.sql.exec.Operator;
@@ -293,7 +295,11 @@ public final class TableScanOperator implements Operator {
 
   @Override
   public void readOnly(Supplier<ColumnUse> use) {
-    unread = scan.filter() == null ? null : new UnreadColumns(scan.filter(), use);
+    // An index of words may spare the filter all reading of its long documents.
+    boolean hasWords =
+        Each.any(scan.indexes().asked().terms(), each -> each.kind() == TermKind.WORDS);
+    int rowsBefore = hasWords ? 1 : DeferredInput.ROWS_BEFORE;
+    unread = scan.filter() == null ? null : new UnreadColumns(scan.filter(), use, rowsBefore);
     nullTested = hasText && !hasKeyOfText ? new NullTestedColumns(scan, use) : null;
   }
 
@@ -482,7 +488,8 @@ public final class TableScanOperator implements Operator {
 
       @Override
       public void load(int column) {
-        TableScanOperator.this.load(block, columns, column, slice);
+        Batch few = filter == null ? null : filter.fewRows(column);
+        TableScanOperator.this.load(block, columns, column, few == null ? slice : wanted(few));
       }
     };
   }

@@ -3,13 +3,16 @@ package org.orrery.sql.exec.scan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.orrery.base.list.Each;
 import org.orrery.data.term.TermKind;
 import org.orrery.data.term.TermQueries;
 import org.orrery.data.term.TermQuery;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TermBound;
 import org.orrery.sql.function.text.SimilarityLimit;
 import org.orrery.storage.api.ScanRequest.TermCondition;
@@ -22,7 +25,8 @@ final class TermConditions {
   /** The queries; null when an operand is NULL, so that no row can match. */
   static @Nullable List<TermCondition> of(List<TermBound> bounds, Operators factory) {
     var conditions = new ArrayList<TermCondition>();
-    for (TermBound bound : bounds) {
+    for (int number = 0; number < bounds.size(); number++) {
+      TermBound bound = bounds.get(number);
       Expr test = bound.test();
       if (test != null && !Objects.equals(valueOf(test, factory), 1L)) {
         continue;
@@ -40,10 +44,44 @@ final class TermConditions {
               ? ofAny(bound, (byte[]) value, share)
               : TermQueries.of(bound.kind(), bound.operator(), bound.value().type(), value, share);
       if (query != null) {
-        conditions.add(new TermCondition(bound.column(), bound.kind(), query));
+        boolean isExact = !bound.isAny() && TermQueries.isExact(bound.kind(), value);
+        long proof = isExact ? proof(number) : 0;
+        conditions.add(new TermCondition(bound.column(), bound.kind(), query, proof));
       }
     }
     return conditions;
+  }
+
+  private static long proof(int number) {
+    return number < Long.SIZE ? 1L << number : 0;
+  }
+
+  /**
+   * The {@link TermCondition#proof} that says what a conjunct of a scan's filter says; 0 for none.
+   * The scan may have other columns than when its bounds were found.
+   */
+  static long proofOf(Expr conjunct, PhysicalPlan.TableScan scan) {
+    List<TermBound> bounds = scan.indexes().asked().terms();
+    for (int number = 0; number < bounds.size(); number++) {
+      TermBound bound = bounds.get(number);
+      if (conjunct instanceof Expr.Call(var function, List<Expr> sides, var _)
+          && bound.condition() instanceof Expr.Call asked
+          && function.equals(asked.function())) {
+        int place = sides.indexOf(bound.value());
+        if (place >= 0 && isColumn(sides.get(1 - place), bound.column(), scan)) {
+          return proof(number);
+        }
+      }
+    }
+    return 0;
+  }
+
+  private static boolean isColumn(Expr value, int position, PhysicalPlan.TableScan scan) {
+    IntUnaryOperator columns = i -> i < scan.columns().size() ? scan.columns().get(i) : -1;
+    return value instanceof Expr.Input(int index, var _)
+        ? columns.applyAsInt(index) == position
+        : Each.any(
+            scan.indexes().kept(), kept -> kept.column() == position && kept.is(value, columns));
   }
 
   private static @Nullable Object valueOf(Expr known, Operators factory) {

@@ -25,6 +25,8 @@ abstract class BlockSource implements AutoCloseable {
   /** Rows among which all are that the scan wants; null for all rows. */
   private final @Nullable WantedRows wanted;
 
+  private long proofs;
+
   BlockSource(int rowCount, @Nullable DeletedRows hidden, @Nullable WantedRows wanted) {
     this.rowCount = rowCount;
     this.hidden = hidden == null ? null : new HiddenRows(hidden);
@@ -34,6 +36,17 @@ abstract class BlockSource implements AutoCloseable {
   /** Whether the blocks are the container's own, rather than rows that an index has found. */
   boolean isWhole() {
     return wanted == null;
+  }
+
+  /** See {@link org.orrery.storage.api.ScanCursor#proofs}. */
+  final long proofs() {
+    return proofs;
+  }
+
+  /** This source, with what the look-up of its rows has proved. */
+  final BlockSource proving(long ofLookup) {
+    proofs = ofLookup;
+    return this;
   }
 
   /** The same rows for another cursor; null if there can be none, or a segment was let go. */

@@ -167,7 +167,7 @@ final class ChunkCursor implements ScanCursor {
         own.forEach(BlockSource::close);
         return null;
       }
-      own.add(again);
+      own.add(again.proving(each.proofs()));
     }
     return new ChunkCursor(request, own, vectorRows, naming, stripes, handOver);
   }
@@ -181,7 +181,7 @@ final class ChunkCursor implements ScanCursor {
       int[] ahead = unread(each, before).limit(left + 1L).toArray();
       BlockSource again = ahead.length > left ? each.again() : null;
       if (again != null) {
-        return splitAt(index, before, ahead[left], again);
+        return splitAt(index, before, ahead[left], again.proving(each.proofs()));
       }
       left = Math.max(0, left - ahead.length);
       before += Stripes.of(each);
@@ -246,6 +246,11 @@ final class ChunkCursor implements ScanCursor {
   @Override
   public int visibleCount() {
     return visibleCount;
+  }
+
+  @Override
+  public long proofs() {
+    return current().proofs();
   }
 
   @Override

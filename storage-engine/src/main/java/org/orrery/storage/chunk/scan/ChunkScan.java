@@ -293,7 +293,8 @@ public final class ChunkScan {
         found = lookup.in(segment.rows(), reader, first);
       }
       if (lookup != null && found != null && (found.areFew() || found.areScattered())) {
-        return gathered(segment, reader, request, ownDeletes, found, lookup.answered());
+        return gathered(segment, reader, request, ownDeletes, found, lookup.answered())
+            .proving(lookup.proofs());
       }
       DeletedRows hidden = hidden(segment.deletes(), readTimestamp, ownDeletes, first, rows);
       var source = new SegmentSource(segment, reader, readTimestamp, request, hidden, found);
@@ -301,11 +302,15 @@ public final class ChunkScan {
           lookup != null && found == null ? lookup.inDecoded(source.unpruned()) : null;
       return lookup != null && many != null
           ? gathered(segment, reader, request, ownDeletes, many, lookup.answered())
-          : source;
+          : source.proving(proofs(lookup));
     } catch (RuntimeException e) {
       reader.close();
       throw e;
     }
+  }
+
+  private static long proofs(@Nullable RowLookup lookup) {
+    return lookup == null ? 0 : lookup.proofs();
   }
 
   private static void addHot(
@@ -319,8 +324,10 @@ public final class ChunkScan {
       if (table.rowCount() > 0) {
         long first = RowIds.hot(table.firstArrival());
         WantedRows found = HotFirstRows.find(table, request, ownDeletes);
+        long proofs = 0;
         if (found == null && lookup != null) {
           found = lookup.in(table, readTimestamp);
+          proofs = lookup.proofs();
         }
         DeletedRows hidden = null;
         if (found != null && found.areFew()) {
@@ -331,7 +338,7 @@ public final class ChunkScan {
         sources.add(
             found == null
                 ? new HotSource.Committed(table, request, hidden)
-                : GatheredSource.of(table, readTimestamp, hidden, found));
+                : GatheredSource.of(table, readTimestamp, hidden, found).proving(proofs));
       }
     }
   }

@@ -78,6 +78,7 @@ public final class RowLookup {
   /** The look-up in the last segment, unless no index was asked there. */
   private @Nullable SegmentLookup last;
 
+  private long proofs;
   private boolean hasMissed;
   private boolean hasMissedKey;
 
@@ -98,7 +99,7 @@ public final class RowLookup {
   /** The lookup of a scan; null when no index is of use. */
   public static @Nullable RowLookup of(ScanRequest request) {
     List<KeyRanges> keys = KeyRanges.of(request);
-    TermLookup terms = TermLookup.of(request.schema(), request.lookups().terms());
+    TermLookup terms = TermLookup.of(request);
     List<KeyRanges> oneOf = KeyRanges.ofBranches(request);
     KeyRanges unindexed = KeyRanges.ofUnindexedKey(request);
     return keys.isEmpty()
@@ -167,6 +168,7 @@ public final class RowLookup {
   /** Candidates; null for all rows. */
   @Nullable WantedRows in(SealedRows rows, SealedRows.Reader reader, long firstRowId) {
     last = null;
+    proofs = 0;
     if (rowIds != null) {
       return named(rowIds, firstRowId, rows.rowCount());
     }
@@ -190,9 +192,19 @@ public final class RowLookup {
       found = WantedRows.both(found, byKey(rows, segment, unindexed));
     }
     if (terms != null && areTermsWorth(found, rows.rowCount())) {
-      found = segment.narrowed(found, terms);
+      found = noted(segment.narrowed(found, terms));
     }
     return found == null ? null : segment.unpruned(found);
+  }
+
+  private @Nullable WantedRows noted(TermLookup.Found byTerms) {
+    proofs = byTerms.proofs();
+    return byTerms.rows();
+  }
+
+  /** What the candidates of the last segment or hot table satisfy; see {@link TermLookup.Found}. */
+  long proofs() {
+    return proofs;
   }
 
   /** See {@link SegmentLookup#inDecoded}; for the last segment. */
@@ -280,6 +292,7 @@ public final class RowLookup {
 
   /** Candidates among committed rows, for a snapshot; null for all rows. */
   public @Nullable WantedRows in(HotView table, long readTimestamp) {
+    proofs = 0;
     long firstRowId = RowIds.hot(table.firstArrival());
     if (lacksTids(firstRowId, table.rowCount())) {
       return new WantedRows(new int[0], 0);
@@ -323,7 +336,7 @@ public final class RowLookup {
       found = WantedRows.both(found, inOneOf(oneOf, each -> in(hot, each, rowCount)));
     }
     return terms != null && areTermsWorth(found, rowCount)
-        ? terms.narrowed(found, rows, rowCount, hot.deletes, hot.readTimestamp)
+        ? noted(terms.narrowed(found, rows, rowCount, hot.deletes, hot.readTimestamp))
         : found;
   }
 

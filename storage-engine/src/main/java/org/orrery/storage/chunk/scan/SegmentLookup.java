@@ -206,7 +206,7 @@ final class SegmentLookup {
   }
 
   /** Narrows candidates by indexes of terms; null stands for all rows. */
-  @Nullable WantedRows narrowed(@Nullable WantedRows found, TermLookup terms) {
+  TermLookup.Found narrowed(@Nullable WantedRows found, TermLookup terms) {
     long scannedRows =
         found != null || request.ranges().isEmpty()
             ? rows.rowCount()

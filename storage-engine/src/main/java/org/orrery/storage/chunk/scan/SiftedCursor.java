@@ -52,6 +52,11 @@ public final class SiftedCursor implements ScanCursor {
   }
 
   @Override
+  public long proofs() {
+    return all.proofs();
+  }
+
+  @Override
   public int visibleCount() {
     return count;
   }

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
+import org.orrery.data.Batch;
 import org.orrery.data.term.TermQuery;
+import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
 import org.orrery.storage.api.ScanRequest.TermCondition;
 import org.orrery.storage.api.schema.ColumnSchema;
-import org.orrery.storage.api.schema.TableSchema;
 import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.TermIndexWriter;
 import org.orrery.storage.chunk.index.HotTerms;
@@ -49,11 +50,24 @@ final class TermLookup {
   /** What each wanted row satisfies. */
   private final List<Part> parts;
 
-  /** A query, and what storage calls its index. */
-  private record Part(List<Integer> index, TermQuery query) {}
+  /** Whether even most rows are worth finding, since they need not be tested then. */
+  private final boolean findsMost;
 
-  /** The same with that index of one container. */
-  private record Asked(Entries entries, TermQuery query) {}
+  /**
+   * A query, what storage calls its index, and the {@link TermCondition#proof} it is needed for.
+   */
+  private record Part(List<Integer> index, TermQuery query, long proof) {}
+
+  /** A query with its index of one container. */
+  private record Asked(Entries entries, TermQuery query, long proof) {}
+
+  /**
+   * Candidates.
+   *
+   * @param rows null for all
+   * @param proofs the {@linkplain TermCondition#proof bits} of the conditions that all satisfy
+   */
+  record Found(@Nullable WantedRows rows, long proofs) {}
 
   /** One index of one container. */
   @FunctionalInterface
@@ -66,22 +80,27 @@ final class TermLookup {
     @Nullable WantedRows of(TermQuery.Entry wanted, int limit, @Nullable WantedRows among);
   }
 
-  private TermLookup(List<Part> parts) {
+  private TermLookup(List<Part> parts, boolean findsMost) {
     this.parts = parts;
+    this.findsMost = findsMost;
   }
 
   /** The lookup of a scan; null if it has no such conditions. */
-  static @Nullable TermLookup of(TableSchema schema, List<TermCondition> conditions) {
+  static @Nullable TermLookup of(ScanRequest request) {
+    List<TermCondition> conditions = request.lookups().terms();
     if (conditions.isEmpty()) {
       return null;
     }
     var parts = new ArrayList<Part>();
     for (TermCondition condition : conditions) {
       List<Integer> index =
-          condition.kind().of(schema.columns().get(condition.column()).columnId());
-      conjuncts(condition.query()).forEach(query -> parts.add(new Part(index, query)));
+          condition.kind().of(request.schema().columns().get(condition.column()).columnId());
+      conjuncts(condition.query())
+          .forEach(query -> parts.add(new Part(index, query, condition.proof())));
     }
-    return new TermLookup(parts);
+    int firstRows = request.lookups().firstRows();
+    boolean stopsEarly = firstRows > 0 && firstRows < Batch.ROWS_MAX;
+    return new TermLookup(parts, !stopsEarly && Each.all(parts, part -> part.proof != 0));
   }
 
   private static List<TermQuery> conjuncts(TermQuery query) {
@@ -98,25 +117,32 @@ final class TermLookup {
    * @param indexes gives null for an index that the container lacks
    * @param entriesMax no term with more entries is worth reading
    */
-  @Nullable WantedRows narrowed(
+  Found narrowed(
       @Nullable WantedRows before,
       Function<List<Integer>, @Nullable Entries> indexes,
       int rowCount,
       long entriesMax) {
     var asked = new ArrayList<Asked>(parts.size());
+    var search = new Search();
+    long proofs = 0;
     for (Part part : parts) {
       Entries entries = indexes.apply(part.index);
-      if (entries != null) {
-        asked.add(new Asked(entries, part.query));
+      proofs |= part.proof;
+      if (entries == null) {
+        search.unproved |= part.proof;
+      } else {
+        asked.add(new Asked(entries, part.query, part.proof));
       }
     }
-    int limit = (int) Math.min(entriesMax, rowCount / PART + 1);
-    WantedRows found = inAll(asked, limit, before);
-    return found == null || found.count() > limit ? before : found;
+    int limit = (int) Math.min(entriesMax, findsMost ? rowCount : rowCount / PART + 1);
+    WantedRows found = search.inAll(asked, limit, before);
+    return found == null || found.count() > limit
+        ? new Found(before, 0)
+        : new Found(found, proofs & ~search.unproved);
   }
 
   /** The same for hot rows. */
-  @Nullable WantedRows narrowed(
+  Found narrowed(
       @Nullable WantedRows before,
       HotRows rows,
       int rowCount,
@@ -137,9 +163,10 @@ final class TermLookup {
             return found == null ? null : rowsOf(found);
           };
         };
-    WantedRows found = narrowed(before, indexes, rowCount, rowCount);
-    if (found != null && deletes.cardinality() > 0) {
-      used.forEach(terms -> terms.noteFound(found.toArray(), deletes));
+    Found found = narrowed(before, indexes, rowCount, rowCount);
+    WantedRows candidates = found.rows;
+    if (candidates != null && deletes.cardinality() > 0) {
+      used.forEach(terms -> terms.noteFound(candidates.toArray(), deletes));
     }
     return found;
   }
@@ -152,59 +179,69 @@ final class TermLookup {
     return new WantedRows(rows.toArray(), rows.getCardinality());
   }
 
-  private static @Nullable WantedRows inAll(
-      List<Asked> queries, int limit, @Nullable WantedRows among) {
-    WantedRows found = among;
-    var common = new ArrayList<Asked>();
-    int firstLimit = queries.size() == 1 ? limit : Math.min(limit, RARE_ROWS_MAX);
-    for (Asked each : queries) {
-      WantedRows rows = find(each, firstLimit, found);
-      if (rows == null && limit > firstLimit) {
-        common.add(each);
-      }
-      found = WantedRows.both(found, rows);
-    }
-    for (Asked each : common) {
-      found = WantedRows.both(found, find(each, limit, found));
-    }
-    return found;
-  }
+  /** One search of a container. */
+  private static final class Search {
+    /** The proofs of the conditions of which a term was left unread. */
+    long unproved;
 
-  /** The rows of a query, of which those that are not among some may be missing. */
-  private static @Nullable WantedRows find(Asked asked, int limit, @Nullable WantedRows among) {
-    if (among != null && among.count() == 0) {
-      return among;
-    }
-    return switch (asked.query) {
-      case TermQuery.Entry entry -> asked.entries.of(entry, limit, among);
-      case TermQuery.Some(int least, List<TermQuery> queries) -> {
-        List<Asked> parts = Each.mapped(queries, query -> new Asked(asked.entries, query));
-        yield conjuncts(asked.query).size() > 1
-            ? inAll(parts, limit, among)
-            : inSome(least, parts, limit, among);
+    @Nullable WantedRows inAll(List<Asked> queries, int limit, @Nullable WantedRows among) {
+      WantedRows found = among;
+      var common = new ArrayList<Asked>();
+      int firstLimit = queries.size() == 1 ? limit : Math.min(limit, RARE_ROWS_MAX);
+      for (Asked each : queries) {
+        WantedRows rows = find(each, firstLimit, found);
+        if (rows == null && limit > firstLimit) {
+          common.add(each);
+        } else if (rows == null) {
+          unproved |= each.proof;
+        }
+        found = WantedRows.both(found, rows);
       }
-    };
-  }
+      for (Asked each : common) {
+        WantedRows rows = find(each, limit, found);
+        unproved |= rows == null ? each.proof : 0;
+        found = WantedRows.both(found, rows);
+      }
+      return found;
+    }
 
-  private static @Nullable WantedRows inSome(
-      int least, List<Asked> queries, int limit, @Nullable WantedRows among) {
-    var found = new ArrayList<WantedRows>();
-    int missing = least;
-    for (Asked each : queries) {
-      WantedRows rows = find(each, limit, among);
-      if (rows != null) {
-        found.add(rows);
-      } else if (--missing <= 0) {
-        return null;
+    /** The rows of a query, of which those that are not among some may be missing. */
+    private @Nullable WantedRows find(Asked asked, int limit, @Nullable WantedRows among) {
+      if (among != null && among.count() == 0) {
+        return among;
       }
+      return switch (asked.query) {
+        case TermQuery.Entry entry -> asked.entries.of(entry, limit, among);
+        case TermQuery.Some(int least, List<TermQuery> queries) -> {
+          List<Asked> parts =
+              Each.mapped(queries, query -> new Asked(asked.entries, query, asked.proof));
+          yield conjuncts(asked.query).size() > 1
+              ? inAll(parts, limit, among)
+              : inSome(least, parts, limit, among);
+        }
+      };
     }
-    return missing <= 0
-        ? null
-        : missing == 1
-            ? WantedRows.any(found)
-            : rowsOf(
-                inAtLeast(
-                    missing, Each.mapped(found, rows -> RoaringBitmap.bitmapOf(rows.toArray()))));
+
+    private @Nullable WantedRows inSome(
+        int least, List<Asked> queries, int limit, @Nullable WantedRows among) {
+      var found = new ArrayList<WantedRows>();
+      int missing = least;
+      for (Asked each : queries) {
+        WantedRows rows = find(each, limit, among);
+        if (rows != null) {
+          found.add(rows);
+        } else if (--missing <= 0) {
+          return null;
+        }
+      }
+      return missing <= 0
+          ? null
+          : missing == 1
+              ? WantedRows.any(found)
+              : rowsOf(
+                  inAtLeast(
+                      missing, Each.mapped(found, rows -> RoaringBitmap.bitmapOf(rows.toArray()))));
+    }
   }
 
   /** The rows that are in at least {@code least} of some sets. */

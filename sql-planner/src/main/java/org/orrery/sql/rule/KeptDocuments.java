@@ -1,0 +1,258 @@
+package org.orrery.sql.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.orrery.base.list.Each;
+import org.orrery.data.term.TermKind;
+import org.orrery.data.type.BuiltinTypes;
+import org.orrery.data.type.SqlType;
+import org.orrery.sql.algebra.LockRowsRel;
+import org.orrery.sql.algebra.ModifyRel;
+import org.orrery.sql.algebra.PgRelType;
+import org.orrery.sql.algebra.PlanShuttle;
+import org.orrery.sql.algebra.Rels;
+import org.orrery.sql.algebra.RulePlanner;
+import org.orrery.sql.algebra.ScanRel;
+import org.orrery.sql.algebra.SubqueryFinder;
+import org.orrery.sql.catalog.TableEntry;
+import org.orrery.sql.exec.plan.Expr;
+import org.orrery.sql.exec.plan.KeptExpression;
+import org.orrery.sql.exec.plan.Modify;
+import org.orrery.storage.api.schema.TableSchema;
+
+/**
+ * Lets matches and ranks read the {@code tsvector} that an index on an expression keeps beside each
+ * row. Parsing and stemming a text again costs a hundred times as much.
+ *
+ * <p>A scan gives its documents as further columns, up through filters, projections and joins.
+ * Lowering leaves out those that nothing reads.
+ */
+final class KeptDocuments extends PlanShuttle {
+  private final PlanContext context;
+
+  private int replacedCount;
+
+  /**
+   * A document in a node's rows.
+   *
+   * @param columns for each former field of the node the table's column that it is, or -1
+   * @param field where the node has it now
+   */
+  private record Document(KeptExpression kept, IntUnaryOperator columns, int field) {}
+
+  /**
+   * A node with further fields.
+   *
+   * @param places where it has each of its former fields
+   */
+  private record Wide(RelNode node, IntUnaryOperator places, List<Document> documents) {}
+
+  private KeptDocuments(PlanContext context) {
+    this.context = context;
+  }
+
+  /** A plan with the same rows. */
+  static RelNode read(RelNode plan, PlanContext context) {
+    return Rels.has(
+            plan, node -> node instanceof ScanRel scan && !documentsOf(scan, context).isEmpty())
+        ? new KeptDocuments(context).visit(plan)
+        : plan;
+  }
+
+  @Override
+  public RelNode visit(RelNode node) {
+    int before = replacedCount;
+    Wide wide = wide(node);
+    if (replacedCount == before) {
+      return node;
+    }
+    int width = width(node);
+    if (width(wide.node) == width) {
+      return wide.node;
+    }
+    return wide.node instanceof LogicalProject project
+        ? project(project.getInput(), project.getProjects().subList(0, width))
+        : project(
+            wide.node,
+            IntStream.range(0, width)
+                .mapToObj(field -> field(wide.node, wide.places.applyAsInt(field)))
+                .toList());
+  }
+
+  private Wide wide(RelNode node) {
+    RulePlanner.check(node);
+    return switch (node) {
+      case ScanRel scan -> scan(scan);
+      case LogicalFilter filter -> {
+        Wide input = wide(filter.getInput());
+        RexNode condition = over(input, filter.getCondition());
+        yield new Wide(
+            filter.copy(filter.getTraitSet(), input.node, condition),
+            input.places,
+            input.documents);
+      }
+      case LogicalProject project -> project(project);
+      case LogicalJoin join when join.getJoinType().projectsRight() -> join(join);
+      default -> new Wide(rereads(node) ? node : visitChildren(node), field -> field, List.of());
+    };
+  }
+
+  /** Whether a node may test newer versions of its rows, which have the table's columns alone. */
+  private static boolean rereads(RelNode node) {
+    return node instanceof LockRowsRel
+        || (node instanceof ModifyRel write && write.kind() != Modify.Kind.INSERT);
+  }
+
+  /** An index that storage searches has the document of every row. */
+  private static List<KeptExpression> documentsOf(ScanRel scan, PlanContext context) {
+    if (scan.kept().isEmpty() || !(scan.relation() instanceof TableEntry table)) {
+      return List.of();
+    }
+    TableSchema schema = context.catalog().storageSchema(table);
+    return Each.kept(
+        scan.kept(),
+        each ->
+            schema
+                .indexes()
+                .contains(TermKind.WORDS.of(schema.columns().get(each.column()).columnId())));
+  }
+
+  private Wide scan(ScanRel scan) {
+    List<KeptExpression> kept = documentsOf(scan, context);
+    int width = width(scan);
+    var documents = new ArrayList<Document>();
+    kept.forEach(each -> documents.add(new Document(each, same -> same, width + documents.size())));
+    return new Wide(kept.isEmpty() ? scan : scan.giving(kept), field -> field, documents);
+  }
+
+  private Wide project(LogicalProject project) {
+    Wide input = wide(project.getInput());
+    List<RexNode> former = project.getProjects();
+    var outputs = new ArrayList<>(Each.mapped(former, each -> over(input, each)));
+    var documents = new ArrayList<Document>();
+    for (Document each : input.documents) {
+      IntUnaryOperator columns =
+          field ->
+              former.get(field) instanceof RexInputRef passed
+                  ? each.columns.applyAsInt(passed.getIndex())
+                  : -1;
+      documents.add(new Document(each.kept, columns, outputs.size()));
+      outputs.add(field(input.node, each.field));
+    }
+    return new Wide(project(input.node, outputs), field -> field, documents);
+  }
+
+  private Wide join(LogicalJoin join) {
+    Wide left = wide(join.getLeft());
+    Wide right = wide(join.getRight());
+    int width = width(join.getLeft());
+    int shift = width(left.node);
+    IntUnaryOperator places =
+        field ->
+            field < width
+                ? left.places.applyAsInt(field)
+                : shift + right.places.applyAsInt(field - width);
+    var paired = new ArrayList<Document>();
+    // The expression of a missing row need not be NULL.
+    var passed = new ArrayList<Document>();
+    for (Document each : left.documents) {
+      paired.add(
+          new Document(
+              each.kept, field -> field < width ? each.columns.applyAsInt(field) : -1, each.field));
+      if (!join.getJoinType().generatesNullsOnLeft()) {
+        passed.add(paired.getLast());
+      }
+    }
+    for (Document each : right.documents) {
+      paired.add(
+          new Document(
+              each.kept,
+              field -> field < width ? -1 : each.columns.applyAsInt(field - width),
+              shift + each.field));
+      if (!join.getJoinType().generatesNullsOnRight()) {
+        passed.add(paired.getLast());
+      }
+    }
+    RexNode condition = over(new Wide(join, places, paired), join.getCondition());
+    return new Wide(
+        join.copy(
+            join.getTraitSet(),
+            condition,
+            left.node,
+            right.node,
+            join.getJoinType(),
+            join.isSemiJoinDone()),
+        places,
+        passed);
+  }
+
+  private RexNode over(Wide input, RexNode expression) {
+    return expression.accept(new Replacer(input));
+  }
+
+  private static int width(RelNode node) {
+    return node.getRowType().getFieldCount();
+  }
+
+  private RexNode field(RelNode node, int field) {
+    return context.rexBuilder().makeInputRef(node, field);
+  }
+
+  private static RelNode project(RelNode input, List<RexNode> outputs) {
+    return LogicalProject.create(input, List.of(), outputs, (List<String>) null, Set.of());
+  }
+
+  /** Moves an expression over a node's former fields to its present ones. */
+  private final class Replacer extends RexShuttle {
+    private final Wide input;
+
+    Replacer(Wide input) {
+      this.input = input;
+    }
+
+    @Override
+    public RexNode visitInputRef(RexInputRef field) {
+      int place = input.places.applyAsInt(field.getIndex());
+      return place == field.getIndex() ? field : new RexInputRef(place, field.getType());
+    }
+
+    @Override
+    public RexNode visitCall(RexCall call) {
+      // Other readers get a new document: a kept one is stale once its configuration has changed.
+      return input.documents.isEmpty()
+              || !Each.any(call.getOperands(), each -> isOf(each, BuiltinTypes.TSQUERY))
+          ? super.visitCall(call)
+          : call.clone(call.getType(), Each.mapped(call.getOperands(), this::searched));
+    }
+
+    private RexNode searched(RexNode operand) {
+      if (operand instanceof RexCall
+          && isOf(operand, BuiltinTypes.TSVECTOR)
+          && !SubqueryFinder.hasSubquery(operand)) {
+        Expr value = context.lowered(operand);
+        for (Document each : input.documents) {
+          if (value != null && each.kept.is(value, each.columns)) {
+            replacedCount++;
+            return new RexInputRef(each.field, operand.getType());
+          }
+        }
+      }
+      return operand.accept(this);
+    }
+
+    private static boolean isOf(RexNode value, SqlType type) {
+      return PgRelType.typeOf(value.getType()) == type;
+    }
+  }
+}
