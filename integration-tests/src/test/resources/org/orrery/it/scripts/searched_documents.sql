@@ -67,6 +67,15 @@ SELECT count(*), sum(id) FROM notes WHERE 'диск' @@ to_tsvector('simple', bo
 SELECT count(*), sum(id) FROM notes WHERE to_tsvector('english', body) @@ 'connect' AND kind = 3;
 --> (count int8, sum int8)
 --> 50 | 106949
+SELECT count(*), max(ts_rank(to_tsvector('english', body), 'disk')) FROM notes WHERE to_tsvector('english', body) @@ 'conn:*' AND kind = 3;
+--> (count int8, max float4)
+--> 73 | 0.075990885
+SELECT count(*) FROM notes WHERE to_tsvector('english', body) @@ 'conn:*' AND (kind = 3 OR id < 900);
+--> (count int8)
+--> 162
+SELECT count(*) FROM notes a JOIN notes b ON b.id = a.id + 1 WHERE to_tsvector('english', a.body) @@ 'conn:*' AND b.kind = 3;
+--> (count int8)
+--> 53
 SELECT count(*), sum(id) FROM notes WHERE to_tsvector('english', body) @@ 'connect';
 --> (count int8, sum int8)
 --> 362 | 830997

@@ -990,6 +990,17 @@ SELECT count(*) FROM parents WHERE id IN (SELECT id FROM reports WHERE document_
 --> 30
 UPDATE reports SET id = -id WHERE document_of(body) @@ 'pump & 5';
 --> 50 rows
+DROP INDEX reports_document_of_idx;
+SELECT last_value FROM parsed;
+--> (last_value int8)
+--> 1
+CREATE INDEX ON reports USING gin (document_of(body)) WHERE id > 100;
+SELECT setval('parsed', 1);
+--> (setval int8)
+--> 1
+SELECT count(*) FROM reports WHERE document_of(body) @@ 'ru:*' AND id > 100;
+--> (count int8)
+--> 360
 SELECT last_value FROM parsed;
 --> (last_value int8)
 --> 1

@@ -1,5 +1,9 @@
 package org.orrery.sql.rule;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.calcite.plan.RelOptUtil;
+import java.util.stream.Stream;
+import org.orrery.sql.exec.plan.Exprs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -94,14 +98,7 @@ final class KeptDocuments extends PlanShuttle {
     RulePlanner.check(node);
     return switch (node) {
       case ScanRel scan -> scan(scan);
-      case LogicalFilter filter -> {
-        Wide input = wide(filter.getInput());
-        RexNode condition = over(input, filter.getCondition());
-        yield new Wide(
-            filter.copy(filter.getTraitSet(), input.node, condition),
-            input.places,
-            input.documents);
-      }
+      case LogicalFilter filter -> filter(filter);
       case LogicalProject project -> project(project);
       case LogicalJoin join when join.getJoinType().projectsRight() -> join(join);
       default -> new Wide(rereads(node) ? node : visitChildren(node), field -> field, List.of());
@@ -134,6 +131,40 @@ final class KeptDocuments extends PlanShuttle {
     var documents = new ArrayList<Document>();
     kept.forEach(each -> documents.add(new Document(each, same -> same, width + documents.size())));
     return new Wide(kept.isEmpty() ? scan : scan.giving(kept), field -> field, documents);
+  }
+
+  private Wide filter(LogicalFilter filter) {
+    Wide all = wide(filter.getInput());
+    List<Document> documents = Each.mapped(all.documents, each -> among(each, filter));
+    RexNode condition = over(new Wide(all.node, all.places, documents), filter.getCondition());
+    return new Wide(filter.copy(filter.getTraitSet(), all.node, condition), all.places, documents);
+  }
+
+  /**
+   * A partial index keeps {@code CASE WHEN condition THEN document END}, which is the document in
+   * the rows of a filter that has the condition.
+   */
+  private Document among(Document document, LogicalFilter filter) {
+    KeptExpression kept = document.kept;
+    if (!(kept.value() instanceof Expr.Case(List<Expr.Case.When> whens, var _, var _))) {
+      return document;
+    }
+    List<Expr> given =
+        RelOptUtil.conjunctions(filter.getCondition()).stream()
+            .map(this::lowered)
+            .flatMap(Stream::ofNullable)
+            .toList();
+    for (Expr needed : Exprs.conjuncts(whens.getFirst().condition())) {
+      if (!Each.any(given, each -> KeptExpression.isSame(each, needed, document.columns))) {
+        return document;
+      }
+    }
+    var whole = new KeptExpression(kept.column(), kept.type(), whens.getFirst().result());
+    return new Document(whole, document.columns, document.field);
+  }
+
+  private @Nullable Expr lowered(RexNode value) {
+    return SubqueryFinder.hasSubquery(value) ? null : context.lowered(value);
   }
 
   private Wide project(LogicalProject project) {
@@ -237,10 +268,8 @@ final class KeptDocuments extends PlanShuttle {
     }
 
     private RexNode searched(RexNode operand) {
-      if (operand instanceof RexCall
-          && isOf(operand, BuiltinTypes.TSVECTOR)
-          && !SubqueryFinder.hasSubquery(operand)) {
-        Expr value = context.lowered(operand);
+      if (operand instanceof RexCall && isOf(operand, BuiltinTypes.TSVECTOR)) {
+        Expr value = lowered(operand);
         for (Document each : input.documents) {
           if (value != null && each.kept.is(value, each.columns)) {
             replacedCount++;

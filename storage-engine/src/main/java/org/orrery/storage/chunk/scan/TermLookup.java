@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.scan;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -95,12 +96,17 @@ final class TermLookup {
     for (TermCondition condition : conditions) {
       List<Integer> index =
           condition.kind().of(request.schema().columns().get(condition.column()).columnId());
-      conjuncts(condition.query())
+      allConjuncts(condition.query())
           .forEach(query -> parts.add(new Part(index, query, condition.proof())));
     }
     int firstRows = request.lookups().firstRows();
     boolean stopsEarly = firstRows > 0 && firstRows < Batch.ROWS_MAX;
     return new TermLookup(parts, !stopsEarly && Each.all(parts, part -> part.proof != 0));
+  }
+
+  private static Stream<TermQuery> allConjuncts(TermQuery query) {
+    List<TermQuery> parts = conjuncts(query);
+    return parts.size() == 1 ? parts.stream() : parts.stream().flatMap(TermLookup::allConjuncts);
   }
 
   private static List<TermQuery> conjuncts(TermQuery query) {
@@ -189,11 +195,12 @@ final class TermLookup {
       var common = new ArrayList<Asked>();
       int firstLimit = queries.size() == 1 ? limit : Math.min(limit, RARE_ROWS_MAX);
       for (Asked each : queries) {
+        long unprovedBefore = unproved;
         WantedRows rows = find(each, firstLimit, found);
-        if (rows == null && limit > firstLimit) {
+        unproved |= rows == null ? each.proof : 0;
+        if (limit > firstLimit && (rows == null || unproved != unprovedBefore)) {
           common.add(each);
-        } else if (rows == null) {
-          unproved |= each.proof;
+          unproved = unprovedBefore;
         }
         found = WantedRows.both(found, rows);
       }
