@@ -142,12 +142,13 @@ public final class BytesVector extends Vector {
   }
 
   /** Sets a value without unpacking it. */
+  @SuppressWarnings("ReferenceEquality") // Rows with the very same value share it when unpacked.
   public synchronized void setPacked(int row, PackedBytes value) {
     if (packed == null) {
       packed = new PackedBytes[capacity()];
     }
     packed[row] = value;
-    packedBytes += value.length();
+    packedBytes += row > 0 && packed[row - 1] == value ? 0 : value.length();
     lengths[row] = value.length();
     dictionary = null;
     codes = null;

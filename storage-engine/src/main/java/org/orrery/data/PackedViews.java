@@ -68,10 +68,14 @@ public final class PackedViews {
   public static long unreadBytes(Batch rows, int column) {
     long bytes = 0;
     if (rows.column(column) instanceof BytesVector strings && strings.hasPacked()) {
+      PackedBytes before = null;
       for (int i = 0; i < rows.size(); i++) {
         int row = rows.position(i);
         PackedBytes value = strings.isNull(row) ? null : strings.packed(row);
-        bytes += value != null && value.isUnread() ? value.length() - UNREAD_VALUE_BYTES : 0;
+        if (value != null && value.isUnread() && !value.equals(before)) {
+          bytes += value.length() - UNREAD_VALUE_BYTES;
+        }
+        before = value;
       }
     }
     return bytes;

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
-import org.orrery.data.BytesVector;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.ColumnUse;
 import org.orrery.sql.exec.DeferredInput;
@@ -124,12 +123,6 @@ final class NestedLoopOperator implements Operator {
   /** Gives the rows of a LATERAL that only splits values, without runs. */
   private final @Nullable Operator split;
 
-  /** False once runs have taken over from {@link #split}, with the left rows it has refused. */
-  private boolean isSplitting = true;
-
-  private @Nullable Batch refused;
-  private @Nullable Supplier<ColumnUse> use;
-
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
     this(join, factory, left, null);
@@ -178,25 +171,8 @@ final class NestedLoopOperator implements Operator {
   private final class LeftRows implements Operator {
     @Override
     public @Nullable Batch next() {
-      Batch rows = nextLeft();
-      if (rows != null && passesOnPacked(rows)) {
-        refused = rows;
-        isSplitting = false;
-        return null;
-      }
+      Batch rows = byRuns == null ? left.next() : byRuns.nextInput();
       return different == null ? rows : different.of(rows);
-    }
-
-    /** Runs unpack a long value once for all rows that repeat it; a sort counts each packed one. */
-    private boolean passesOnPacked(Batch rows) {
-      for (int column = 0; column < rows.columns().length; column++) {
-        if (rows.column(column) instanceof BytesVector strings
-            && strings.hasPacked()
-            && (use == null || use.get().read().get(column))) {
-          return true;
-        }
-      }
-      return false;
     }
 
     @Override
@@ -251,10 +227,9 @@ final class NestedLoopOperator implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<ColumnUse> newUse) {
-    use = newUse;
+  public void readOnly(Supplier<ColumnUse> use) {
     if (split != null) {
-      split.readOnly(newUse);
+      split.readOnly(use);
     }
   }
 
@@ -284,11 +259,8 @@ final class NestedLoopOperator implements Operator {
 
   private @Nullable Batch nextPairs() {
     isStarted = true;
-    if (split != null && isSplitting) {
-      Batch rows = split.next();
-      if (isSplitting) {
-        return rows;
-      }
+    if (split != null) {
+      return split.next();
     }
     while (true) {
       factory.context().checkCancelled();
@@ -296,7 +268,8 @@ final class NestedLoopOperator implements Operator {
         if (held != null) {
           throw held;
         }
-        leftBatch = nextLeft();
+        leftBatch =
+            tested != null ? tested.next() : byRuns == null ? left.next() : byRuns.nextInput();
         if (different != null) {
           completeLeft();
           leftBatch = different.of(leftBatch);
@@ -327,15 +300,6 @@ final class NestedLoopOperator implements Operator {
         }
       }
     }
-  }
-
-  private @Nullable Batch nextLeft() {
-    Batch first = refused;
-    refused = null;
-    if (first != null) {
-      return first;
-    }
-    return tested != null ? tested.next() : byRuns == null ? left.next() : byRuns.nextInput();
   }
 
   private void completeLeft() {
@@ -592,8 +556,6 @@ final class NestedLoopOperator implements Operator {
       return false;
     }
     isStarted = false;
-    isSplitting = true;
-    refused = null;
     leftBatch = null;
     listed = null;
     runBatch = null;

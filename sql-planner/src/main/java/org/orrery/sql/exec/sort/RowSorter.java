@@ -70,11 +70,12 @@ public final class RowSorter implements AutoCloseable {
   }
 
   private void count(long scratchBytes) {
-    long bytes = rows.retainedBytes() + scratchBytes * rows.rowCount();
+    long bytes = rows.retainedBytes();
     for (long unread : unreadBytes) {
       bytes -= unread;
     }
-    memory.set(bytes);
+    // A string whose rows come in several batches is taken off for each.
+    memory.set(Math.max(0, bytes) + scratchBytes * rows.rowCount());
   }
 
   private void spill() {
