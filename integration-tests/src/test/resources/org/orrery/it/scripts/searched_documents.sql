@@ -131,6 +131,22 @@ SELECT count(*) FROM vocabulary WHERE n IN (SELECT id FROM notes WHERE to_tsvect
 --> (count int8)
 --> 13
 
+-- A table of searches, and functions of one value in FROM.
+SELECT count(*), sum(n.id), sum(length(n.title)) FROM vocabulary v JOIN notes n ON to_tsvector('simple', n.body) @@ v.word::tsquery AND n.kind < v.n WHERE v.n BETWEEN 5 AND 7;
+--> (count int8, sum int8, sum int8)
+--> 1558 | 3669761 | 8644
+SELECT v.n, count(n.id), count(n.body) FROM vocabulary v LEFT JOIN notes n ON to_tsvector('simple', n.body) @@ (v.word || ' & größe & é')::tsquery WHERE v.n > 33 GROUP BY 1 ORDER BY 1;
+--> (n int8, count int8, count int8)
+--> 34 | 0 | 0
+--> 35 | 1 | 1
+--> 36 | 1 | 1
+SELECT count(*), count(n.id) FROM notes n RIGHT JOIN (VALUES ('disk & 00'::tsquery), ('none'), (NULL)) s (query) ON to_tsvector('simple', n.body) @@ query;
+--> (count int8, count int8)
+--> 275 | 273
+SELECT count(*), min(q), min(l), min(o.ordinality) FROM vocabulary, to_tsquery('simple', NULL) none, upper('q') q, length('abc') l, lower('O') WITH ORDINALITY o WHERE n < l AND none IS NULL;
+--> (count int8, min text, min int4, min int8)
+--> 2 | Q | 3 | 1
+
 -- The expression has a value for a row that an outer join lacks.
 SELECT v.n, to_tsvector('simple', coalesce(n.title, 'untitled')) @@ 'untitled' FROM vocabulary v
   LEFT JOIN notes n ON n.id = v.n AND to_tsvector('simple', coalesce(n.title, 'untitled')) @@ '!8' WHERE v.n BETWEEN 7 AND 12 ORDER BY 1;

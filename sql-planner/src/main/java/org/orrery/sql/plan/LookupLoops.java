@@ -340,7 +340,7 @@ final class LookupLoops {
     var leftSide = new Side(correlation, width, false);
     if (join.kind() == JoinKind.RIGHT) {
       PhysicalPlan left = lookedUp(join, leftSide, mayBranch, suits);
-      return left == null ? null : exchanged(join, left, correlation, width);
+      return left == null ? null : exchanged(join, left, leftSide);
     }
     PhysicalPlan right = lookedUp(join, rightSide, mayBranch, suits);
     boolean triesLeft =
@@ -348,11 +348,11 @@ final class LookupLoops {
             && (right == null || rows(join.left()) > EXCHANGE_GAIN_MIN * rows(join.right()));
     PhysicalPlan left = triesLeft ? lookedUp(join, leftSide, mayBranch, suits) : null;
     if (left != null) {
-      return exchanged(join, left, correlation, width);
+      return exchanged(join, left, leftSide);
     }
     return right == null
         ? null
-        : new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, condition);
+        : new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, untested(condition, right, rightSide));
   }
 
   /**
@@ -384,26 +384,42 @@ final class LookupLoops {
    * the condition cannot be tested so.
    */
   private static @Nullable PhysicalPlan exchanged(
-      PhysicalPlan.NestedLoop join, PhysicalPlan left, int correlation, int width) {
+      PhysicalPlan.NestedLoop join, PhysicalPlan left, Side side) {
+    int width = side.width();
     int rightWidth = join.right().types().size();
     var outputs = new ArrayList<Expr>();
     for (int i = 0; i < width + rightWidth; i++) {
       outputs.add(new Expr.Input(i < width ? rightWidth + i : i - width, join.types().get(i)));
     }
-    // All that the condition says of both is asked again.
-    Expr condition = Objects.requireNonNull(join.condition());
+    Expr condition = untested(Objects.requireNonNull(join.condition()), left, side);
     boolean isInner = join.kind() == JoinKind.INNER;
-    Expr ofPairs = isInner ? null : Exprs.withInputs(condition, each -> outputs.get(each.index()));
-    if (!isInner && ofPairs == null) {
+    boolean isOfPairs = !isInner && condition != null;
+    Expr ofPairs = isOfPairs ? Exprs.withInputs(condition, each -> outputs.get(each.index())) : null;
+    if (isOfPairs && ofPairs == null) {
       return null;
     }
     JoinKind kind = isInner ? JoinKind.INNER : JoinKind.LEFT;
     var rows =
         new PhysicalPlan.Project(
             new PhysicalPlan.NestedLoop(
-                kind, /* left= */ join.right(), /* right= */ left, correlation, ofPairs),
+                kind, /* left= */ join.right(), /* right= */ left, side.correlation(), ofPairs),
             outputs);
-    return isInner ? new PhysicalPlan.Filter(rows, condition) : rows;
+    return isInner && condition != null ? new PhysicalPlan.Filter(rows, condition) : rows;
+  }
+
+  /**
+   * What is asked of the pairs: all of a join's condition but the costly tests of terms that the
+   * scan of a side has made. Null for nothing.
+   */
+  private static @Nullable Expr untested(Expr condition, PhysicalPlan looked, Side side) {
+    if (!(looked instanceof PhysicalPlan.TableScan scan) || scan.filter() == null) {
+      return condition;
+    }
+    var tested = new ArrayList<>(Each.mapped(scan.indexes().asked().terms(), TermBound::condition));
+    tested.retainAll(Exprs.conjuncts(scan.filter()));
+    List<Expr> all = Exprs.conjuncts(condition);
+    List<Expr> rest = Each.kept(all, each -> !tested.contains(side.seen(each)));
+    return rest.size() == all.size() ? condition : rest.isEmpty() ? null : new Expr.And(rest);
   }
 
   /**

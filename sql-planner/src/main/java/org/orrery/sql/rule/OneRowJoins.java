@@ -1,5 +1,7 @@
 package org.orrery.sql.rule;
 
+import org.orrery.sql.algebra.PgOperator;
+import org.orrery.sql.algebra.FunctionScanRel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -173,10 +175,23 @@ public final class OneRowJoins extends PlanShuttle {
         && call.getOperands().stream().allMatch(OneRowJoins::isCheap);
   }
 
-  /** The values of a query without FROM; null for other queries and other values. */
+  /** Whether a function in FROM gives one plain value, as {@code to_tsquery('cat')} does. */
+  private static boolean isOneValue(FunctionScanRel scan) {
+    return scan.getRowType().getFieldCount() == 1
+        && scan.calls().getFirst() instanceof RexCall call
+        && call.getOperator() instanceof PgOperator operator
+        && !operator.function().returnsSet()
+        && call.getType().equals(scan.getRowType().getFieldList().getFirst().getType())
+        && Reevaluation.isPlainValue(call);
+  }
+
+  /** The values of a query without tables; null for other queries and other values. */
   private static @Nullable List<RexNode> settings(RelNode query) {
     if (query instanceof ValuesRel values) {
       return values.rows().size() == 1 && values.rows().types().isEmpty() ? List.of() : null;
+    }
+    if (query instanceof FunctionScanRel scan) {
+      return isOneValue(scan) ? scan.calls() : null;
     }
     if (!(query instanceof LogicalProject project) || !project.getVariablesSet().isEmpty()) {
       return null;

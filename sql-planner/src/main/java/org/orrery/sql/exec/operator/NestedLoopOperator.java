@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.operator;
 
+import java.util.stream.Stream;
 import java.util.BitSet;
 import java.util.List;
 import java.util.TreeSet;
@@ -123,6 +124,8 @@ final class NestedLoopOperator implements Operator {
   /** Gives the rows of a LATERAL that only splits values, without runs. */
   private final @Nullable Operator split;
 
+  private @Nullable Supplier<ColumnUse> use;
+
   /** A join of the left rows of {@code left}, which it closes. */
   NestedLoopOperator(PhysicalPlan.NestedLoop join, OperatorFactory factory, Operator left) {
     this(join, factory, left, null);
@@ -227,9 +230,23 @@ final class NestedLoopOperator implements Operator {
   }
 
   @Override
-  public void readOnly(Supplier<ColumnUse> use) {
+  public void readOnly(Supplier<ColumnUse> newUse) {
+    use = newUse;
     if (split != null) {
-      split.readOnly(use);
+      split.readOnly(newUse);
+    }
+  }
+
+  /** A search by terms need not read the long values in which an index has found them. */
+  private void narrow(Operator search) {
+    Supplier<ColumnUse> ofPairs = use;
+    if (ofPairs != null
+        && join.right() instanceof PhysicalPlan.TableScan scan
+        && !scan.indexes().asked().terms().isEmpty()) {
+      BitSet asked = Exprs.inputSet(Stream.ofNullable(join.condition()).toList());
+      int width = join.left().types().size();
+      search.readOnly(
+          () -> ColumnUse.of(ofPairs.get().and(asked).read().get(width, width + rightTypes.size())));
     }
   }
 
@@ -533,6 +550,7 @@ final class NestedLoopOperator implements Operator {
         || !run.rewind()) {
       closeRun();
       run = factory.create(join.right());
+      narrow(run);
     }
     return run;
   }
