@@ -1,5 +1,6 @@
 package org.orrery.data.text;
 
+import org.orrery.data.form.Ascii;
 import java.util.Arrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
@@ -11,8 +12,19 @@ public final class FoldedText {
 
   /** A text in lower case, one character for one, as {@code lower} gives it. */
   public static String of(String text) {
-    var folded = new StringBuilder(text.length());
-    text.codePoints().forEach(c -> folded.appendCodePoint(Character.toLowerCase(c)));
+    int at = 0;
+    while (at < text.length() && text.charAt(at) < 0x80 && Ascii.toLower(text.charAt(at)) == text.charAt(at)) {
+      at++;
+    }
+    if (at == text.length()) {
+      return text;
+    }
+    var folded = new StringBuilder(text.length()).append(text, 0, at);
+    while (at < text.length()) {
+      int code = text.codePointAt(at);
+      folded.appendCodePoint(Character.toLowerCase(code));
+      at += Character.charCount(code);
+    }
     return folded.toString();
   }
 

@@ -1,5 +1,7 @@
 package org.orrery.sql.function.array;
 
+import org.orrery.data.term.Hashes;
+import java.util.BitSet;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +20,38 @@ final class ElementSet {
 
   private final ArrayValue array;
   private int @Nullable [] sorted;
-  private long @Nullable [] sortedNumbers;
+  private @Nullable Numbers numbers;
   private int searches;
 
   /** Whether it has been asked for an overlap, so that it is likely to be asked again. */
   private boolean isShared;
+
+  /** Whole numbers in order, behind marks that rule most others out without a search. */
+  private record Numbers(long[] sorted, BitSet marks, int shift) {
+    private static final int MARKS_A_NUMBER_BITS = 4;
+
+    static Numbers of(ArrayValue array) {
+      var elements = (LongVector) array.elements();
+      long[] sorted =
+          IntStream.range(0, array.count())
+              .filter(i -> !elements.isNull(i))
+              .mapToLong(elements::getLong)
+              .sorted()
+              .toArray();
+      int shift = Math.max(Integer.SIZE + 1, Long.numberOfLeadingZeros(sorted.length) - MARKS_A_NUMBER_BITS);
+      var numbers = new Numbers(sorted, new BitSet(), shift);
+      Arrays.stream(sorted).forEach(number -> numbers.marks.set(numbers.markOf(number)));
+      return numbers;
+    }
+
+    private int markOf(long number) {
+      return (int) (Hashes.mixed(number) >>> shift);
+    }
+
+    boolean has(long number) {
+      return marks.get(markOf(number)) && Arrays.binarySearch(sorted, number) >= 0;
+    }
+  }
 
   ElementSet(ArrayValue array) {
     this.array = array;
@@ -39,20 +68,11 @@ final class ElementSet {
   }
 
   private boolean has(Vector values, int row) {
-    if (searches < SEARCHES_BEFORE_SORT || !(values instanceof LongVector numbers)) {
+    if (searches < SEARCHES_BEFORE_SORT || !(values instanceof LongVector wanted)) {
       return indexOf(values, row) >= 0;
     }
-    sortedNumbers = sortedNumbers == null ? sortNumbers() : sortedNumbers;
-    return Arrays.binarySearch(sortedNumbers, numbers.getLong(row)) >= 0;
-  }
-
-  private long[] sortNumbers() {
-    var elements = (LongVector) array.elements();
-    return IntStream.range(0, array.count())
-        .filter(i -> !elements.isNull(i))
-        .mapToLong(elements::getLong)
-        .sorted()
-        .toArray();
+    numbers = numbers == null ? Numbers.of(array) : numbers;
+    return numbers.has(wanted.getLong(row));
   }
 
   /** The subscript of the first element that is a value, in an array of one dimension; or null. */

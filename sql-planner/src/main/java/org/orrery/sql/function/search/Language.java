@@ -1,5 +1,6 @@
 package org.orrery.sql.function.search;
 
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -75,6 +76,16 @@ public enum Language {
   /** Longer words are taken as they are. */
   private static final int STEMMED_LENGTH_MAX = 1_000;
 
+  /** So many stems are remembered, since most words of a text are among a few thousand. */
+  private static final int KNOWN_STEMS = 1 << 14;
+
+  private static final int KNOWN_LENGTH_MAX = 32;
+
+  /** By the word's hash, the stem that was made last in any language. */
+  private static final AtomicReferenceArray<@Nullable Stem> STEMS = new AtomicReferenceArray<>(KNOWN_STEMS);
+
+  private record Stem(Language language, String word, String stem) {}
+
   /** Words that say nothing, by language; a line has the language, a tab and its words. */
   private static final Map<String, Set<String>> STOP_WORDS = stopWords();
 
@@ -116,10 +127,19 @@ public enum Language {
     if (word.length() > STEMMED_LENGTH_MAX) {
       return word;
     }
+    int slot = (word.hashCode() + ordinal()) & (KNOWN_STEMS - 1);
+    Stem known = STEMS.get(slot);
+    if (known != null && known.language == this && known.word.equals(word)) {
+      return known.stem;
+    }
     SnowballStemmer stemmer = stemmer();
     stemmer.setCurrent(word);
     stemmer.stem();
-    return stemmer.getCurrent();
+    String stem = stemmer.getCurrent();
+    if (word.length() <= KNOWN_LENGTH_MAX) {
+      STEMS.setRelease(slot, new Stem(this, word, stem));
+    }
+    return stem;
   }
 
   private SnowballStemmer stemmer() {
