@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       AnalysisCommand.class,
       PanelsCommand.class,
       EventsCommand.class,
+      SearchCommand.class,
       MetersCommand.class,
       BatchesCommand.class,
       ValuesCommand.class,

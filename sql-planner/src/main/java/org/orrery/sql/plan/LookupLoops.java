@@ -352,7 +352,8 @@ final class LookupLoops {
     }
     return right == null
         ? null
-        : new PhysicalPlan.NestedLoop(join.kind(), join.left(), right, correlation, untested(condition, right, rightSide));
+        : new PhysicalPlan.NestedLoop(
+            join.kind(), join.left(), right, correlation, untested(condition, right, rightSide));
   }
 
   /**
@@ -394,7 +395,8 @@ final class LookupLoops {
     Expr condition = untested(Objects.requireNonNull(join.condition()), left, side);
     boolean isInner = join.kind() == JoinKind.INNER;
     boolean isOfPairs = !isInner && condition != null;
-    Expr ofPairs = isOfPairs ? Exprs.withInputs(condition, each -> outputs.get(each.index())) : null;
+    Expr ofPairs =
+        isOfPairs ? Exprs.withInputs(condition, each -> outputs.get(each.index())) : null;
     if (isOfPairs && ofPairs == null) {
       return null;
     }

@@ -1,7 +1,5 @@
 package org.orrery.sql.rule;
 
-import org.orrery.sql.algebra.PgOperator;
-import org.orrery.sql.algebra.FunctionScanRel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +19,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
 import org.orrery.sql.algebra.Folding;
+import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.PgForm;
+import org.orrery.sql.algebra.PgOperator;
 import org.orrery.sql.algebra.PgRelType;
 import org.orrery.sql.algebra.PlanShuttle;
 import org.orrery.sql.algebra.Reevaluation;

@@ -1,9 +1,9 @@
 package org.orrery.data.text;
 
-import org.orrery.data.form.Ascii;
 import java.util.Arrays;
 import org.orrery.data.ByteSink;
 import org.orrery.data.BytesVector;
+import org.orrery.data.form.Ascii;
 
 /** Texts without regard to upper and lower case, as {@code citext} compares them. */
 public final class FoldedText {
@@ -13,7 +13,9 @@ public final class FoldedText {
   /** A text in lower case, one character for one, as {@code lower} gives it. */
   public static String of(String text) {
     int at = 0;
-    while (at < text.length() && text.charAt(at) < 0x80 && Ascii.toLower(text.charAt(at)) == text.charAt(at)) {
+    while (at < text.length()
+        && text.charAt(at) < 0x80
+        && Ascii.toLower(text.charAt(at)) == text.charAt(at)) {
       at++;
     }
     if (at == text.length()) {

@@ -1,10 +1,10 @@
 package org.orrery.sql.exec.operator;
 
-import java.util.stream.Stream;
 import java.util.BitSet;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -246,7 +246,8 @@ final class NestedLoopOperator implements Operator {
       BitSet asked = Exprs.inputSet(Stream.ofNullable(join.condition()).toList());
       int width = join.left().types().size();
       search.readOnly(
-          () -> ColumnUse.of(ofPairs.get().and(asked).read().get(width, width + rightTypes.size())));
+          () ->
+              ColumnUse.of(ofPairs.get().and(asked).read().get(width, width + rightTypes.size())));
     }
   }
 

@@ -1,12 +1,12 @@
 package org.orrery.sql.function.array;
 
-import org.orrery.data.term.Hashes;
-import java.util.BitSet;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.LongVector;
 import org.orrery.data.Vector;
+import org.orrery.data.term.Hashes;
 import org.orrery.data.type.ArrayValue;
 import org.orrery.data.type.TypeOrder;
 
@@ -38,7 +38,9 @@ final class ElementSet {
               .mapToLong(elements::getLong)
               .sorted()
               .toArray();
-      int shift = Math.max(Integer.SIZE + 1, Long.numberOfLeadingZeros(sorted.length) - MARKS_A_NUMBER_BITS);
+      int shift =
+          Math.max(
+              Integer.SIZE + 1, Long.numberOfLeadingZeros(sorted.length) - MARKS_A_NUMBER_BITS);
       var numbers = new Numbers(sorted, new BitSet(), shift);
       Arrays.stream(sorted).forEach(number -> numbers.marks.set(numbers.markOf(number)));
       return numbers;

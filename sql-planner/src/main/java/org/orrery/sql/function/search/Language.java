@@ -1,6 +1,5 @@
 package org.orrery.sql.function.search;
 
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.tartarus.snowball.SnowballStemmer;
@@ -82,7 +82,8 @@ public enum Language {
   private static final int KNOWN_LENGTH_MAX = 32;
 
   /** By the word's hash, the stem that was made last in any language. */
-  private static final AtomicReferenceArray<@Nullable Stem> STEMS = new AtomicReferenceArray<>(KNOWN_STEMS);
+  private static final AtomicReferenceArray<@Nullable Stem> STEMS =
+      new AtomicReferenceArray<>(KNOWN_STEMS);
 
   private record Stem(Language language, String word, String stem) {}
 
