@@ -1,5 +1,7 @@
 package org.orrery.sql.exec.top;
 
+import org.orrery.storage.api.ScanRequest.TermCondition;
+import org.orrery.base.list.Each;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -51,6 +53,9 @@ public final class OrderedScanOperator implements Operator {
 
   /** So many rows of one value are read and sorted in the time of trying another index's order. */
   private static final int RARE_ROWS_MAX = 256;
+
+  /** So many rows that an index of words proves are sorted in the time of testing one document. */
+  private static final int PROVED_ROWS_A_TEST = 16;
 
   /** How many rows a cursor is expected to give at least. */
   private static final int CURSOR_ROWS = 32;
@@ -222,7 +227,23 @@ public final class OrderedScanOperator implements Operator {
             || factory.findsAtMost(scan, RARE_ROWS_MAX))) {
       return null;
     }
-    return new Choice(scan, splits, match, rareRows);
+    return !OrderedChunks.isByTime(scan.table(), index) && termsFindFew(splits, rowsNeeded, factory)
+        ? null
+        : new Choice(scan, splits, match, rareRows);
+  }
+
+  /**
+   * Whether indexes of terms find fewer rows than an order would pass until it has the needed ones.
+   * A serializable transaction would take the counted rows for read ones.
+   */
+  private static boolean termsFindFew(ScanSplits splits, long rowsNeeded, Operators factory) {
+    List<TermCondition> terms = Objects.requireNonNull(splits.request()).lookups().terms();
+    if (terms.isEmpty() || factory.context().snapshot().watch() != null) {
+      return false;
+    }
+    int gain = Each.all(terms, each -> each.proof() != 0) ? PROVED_ROWS_A_TEST : 1;
+    long rowsMax = (long) Math.sqrt((double) gain * rowsNeeded * splits.roughRows());
+    return new FewRows(factory.context().access()).hasAtMost(splits, rowsMax);
   }
 
   private static @Nullable Operator of(

@@ -54,6 +54,9 @@ final class TermLookup {
   /** Whether even most rows are worth finding, since they need not be tested then. */
   private final boolean findsMost;
 
+  /** The most entries of a term that a reader who only counts rows waits for. */
+  private final long countedMax;
+
   /**
    * A query, what storage calls its index, and the {@link TermCondition#proof} it is needed for.
    */
@@ -81,7 +84,8 @@ final class TermLookup {
     @Nullable WantedRows of(TermQuery.Entry wanted, int limit, @Nullable WantedRows among);
   }
 
-  private TermLookup(List<Part> parts, boolean findsMost) {
+  private TermLookup(List<Part> parts, boolean findsMost, long countedMax) {
+    this.countedMax = countedMax;
     this.parts = parts;
     this.findsMost = findsMost;
   }
@@ -101,7 +105,9 @@ final class TermLookup {
     }
     int firstRows = request.lookups().firstRows();
     boolean stopsEarly = firstRows > 0 && firstRows < Batch.ROWS_MAX;
-    return new TermLookup(parts, !stopsEarly && Each.all(parts, part -> part.proof != 0));
+    // Few rows may have all of some common terms.
+    long counted = (long) request.lookups().countedMax() * (parts.size() == 1 ? 1 : TAKEN_A_CANDIDATE);
+    return new TermLookup(parts, !stopsEarly && Each.all(parts, part -> part.proof != 0), counted == 0 ? Long.MAX_VALUE : counted);
   }
 
   private static Stream<TermQuery> allConjuncts(TermQuery query) {
@@ -140,7 +146,7 @@ final class TermLookup {
         asked.add(new Asked(entries, part.query, part.proof));
       }
     }
-    int limit = (int) Math.min(entriesMax, findsMost ? rowCount : rowCount / PART + 1);
+    int limit = (int) Math.min(Math.min(entriesMax, countedMax), findsMost ? rowCount : rowCount / PART + 1);
     WantedRows found = search.inAll(asked, limit, before);
     return found == null || found.count() > limit
         ? new Found(before, 0)
