@@ -17,7 +17,7 @@ final class CodedStrings {
   static final long BYTES_MAX = Math.clamp(HeapGuard.divisibleBytes() / 128, 1 << 20, 32 << 20);
 
   /** Heap for a different string besides its bytes. */
-  static final int ENTRY_BYTES = 32;
+  private static final int ENTRY_BYTES = 32;
 
   private static final int TOO_MANY = -1;
 

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.rows;
 
+import org.orrery.data.term.Hashes;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteWords;
@@ -21,10 +22,16 @@ final class RepeatWatch {
   /** The rows repeat their strings if they have so many times the bytes of the different ones. */
   private static final int REPEATS_MIN = 3;
 
-  private static final int MARKS = 1 << 20;
+  private static final int MARKS = 1 << 18;
 
-  /** The bytes that are read at the beginning, in the middle and at the end of a string. */
-  private static final int SAMPLE_BYTES = 32;
+  /** So many words of a long string are read, at even distances. */
+  private static final int SAMPLES = 8;
+
+  /**
+   * A different string counts as so many bytes more. Among very many short ones, finding a string
+   * misses the processor's cache, and takes longer than copying it.
+   */
+  private static final int ENTRY_BYTES = 1_024;
 
   private @Nullable BitSet marks;
   private long allBytes;
@@ -62,13 +69,13 @@ final class RepeatWatch {
       if (!strings.isNull(row)) {
         watchedBytes += strings.lengths()[row];
         differentBytes +=
-            isNew(strings, row, seen) ? strings.lengths()[row] + CodedStrings.ENTRY_BYTES : 0;
+            isNew(strings, row, seen) ? strings.lengths()[row] + ENTRY_BYTES : 0;
       }
     }
     return watchedBytes >= Math.max(WATCHED_BYTES_MIN, REPEATS_MIN * differentBytes);
   }
 
-  /** About the heap that the different strings so far would take. */
+  /** What the different strings so far would cost, as bytes. */
   long differentBytes() {
     return differentBytes;
   }
@@ -90,9 +97,14 @@ final class RepeatWatch {
     byte[] data = strings.data();
     int start = strings.offsets()[row];
     int length = strings.lengths()[row];
-    int sample = Math.min(length, SAMPLE_BYTES);
-    int hash = 31 * length + ByteWords.hash(data, start, sample);
-    hash = 31 * hash + ByteWords.hash(data, start + (length - sample) / 2, sample);
-    return 31 * hash + ByteWords.hash(data, start + length - sample, sample);
+    if (length < LONG_BYTES) {
+      return ByteWords.hash(data, start, length);
+    }
+    int step = (length - Long.BYTES) / (SAMPLES - 1);
+    long hash = length;
+    for (int i = 0; i < SAMPLES; i++) {
+      hash = Long.rotateLeft(hash, 7) + ByteWords.word(data, start + length - Long.BYTES - i * step);
+    }
+    return (int) Hashes.mixed(hash);
   }
 }

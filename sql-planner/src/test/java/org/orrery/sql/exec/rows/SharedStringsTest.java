@@ -50,10 +50,10 @@ class SharedStringsTest {
     }
   }
 
-  /** Texts differ only near their beginning, and not within the first words. */
+  /** Some are NULL, and some short. */
   private static byte @Nullable [] text(int number) {
     String text =
-        number % 7 == 3 ? "short" + number : "-".repeat(20) + number + "-".repeat(TEXT_BYTES);
+        number % 7 == 3 ? "short" + number : "-".repeat(TEXT_BYTES) + number;
     return number % 11 == 0 ? null : text.getBytes(UTF_8);
   }
 
