@@ -146,6 +146,10 @@ SELECT count(*), count(n.id) FROM notes n RIGHT JOIN (VALUES ('disk & 00'::tsque
 SELECT count(*), min(q), min(l), min(o.ordinality) FROM vocabulary, to_tsquery('simple', NULL) none, upper('q') q, length('abc') l, lower('O') WITH ORDINALITY o WHERE n < l AND none IS NULL;
 --> (count int8, min text, min int4, min int8)
 --> 2 | Q | 3 | 1
+SELECT count(*) FROM vocabulary, current_setting('no.such_setting') unread;
+--> ERROR | 42704 | unrecognized configuration parameter "no.such_setting"
+SELECT count(*) FROM notes, to_tsquery('simple', 'disk & & error') q WHERE to_tsvector('simple', body) @@ q;
+--> ERROR | 42601 | syntax error in tsquery: "disk & & error"
 
 -- The expression has a value for a row that an outer join lacks.
 SELECT v.n, to_tsvector('simple', coalesce(n.title, 'untitled')) @@ 'untitled' FROM vocabulary v
@@ -175,6 +179,18 @@ INSERT INTO notes SELECT id + 10000, kind, title, 'copy' FROM notes WHERE to_tsv
 SELECT count(*) FILTER (WHERE to_tsvector('simple', body) @@ 'repaired'), count(*) FILTER (WHERE to_tsvector('simple', body) @@ 'copy') FROM notes;
 --> (count int8, count int8)
 --> 21 | 21
+
+-- Older rows have the default of an added column.
+ALTER TABLE notes ADD COLUMN labels tsvector DEFAULT 'old note';
+CREATE INDEX ON notes USING gin (labels);
+INSERT INTO notes (id, labels) SELECT -g, 'new note' FROM generate_series(1, 200) g;
+--> 200 rows
+SELECT word, (SELECT count(*) FROM notes WHERE labels @@ word::tsquery) FROM unnest(ARRAY['old', 'new', 'note & old', 'p']) word;
+--> (word text, count int8)
+--> old | 4123
+--> new | 200
+--> note & old | 4123
+--> p | 0
 
 -- A document that a query shows is made anew.
 CREATE TEXT SEARCH CONFIGURATION changing (COPY = english);

@@ -1,5 +1,6 @@
 package org.orrery.sql.rule;
 
+import org.orrery.data.type.BuiltinTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -175,13 +176,16 @@ public final class OneRowJoins extends PlanShuttle {
         && call.getOperands().stream().allMatch(OneRowJoins::isCheap);
   }
 
-  /** Whether a function in FROM gives one plain value, as {@code to_tsquery('cat')} does. */
-  private static boolean isOneValue(FunctionScanRel scan) {
+  /**
+   * Whether a function in FROM gives the query of a text search, which ranks and conditions share.
+   * Other functions stay, since they must raise their errors even if nothing reads their value.
+   */
+  private static boolean isSearch(FunctionScanRel scan) {
     return scan.getRowType().getFieldCount() == 1
         && scan.calls().getFirst() instanceof RexCall call
         && call.getOperator() instanceof PgOperator operator
         && !operator.function().returnsSet()
-        && call.getType().equals(scan.getRowType().getFieldList().getFirst().getType())
+        && PgRelType.typeOf(call.getType()) == BuiltinTypes.TSQUERY
         && Reevaluation.isPlainValue(call);
   }
 
@@ -191,7 +195,7 @@ public final class OneRowJoins extends PlanShuttle {
       return values.rows().size() == 1 && values.rows().types().isEmpty() ? List.of() : null;
     }
     if (query instanceof FunctionScanRel scan) {
-      return isOneValue(scan) ? scan.calls() : null;
+      return isSearch(scan) ? scan.calls() : null;
     }
     if (!(query instanceof LogicalProject project) || !project.getVariablesSet().isEmpty()) {
       return null;

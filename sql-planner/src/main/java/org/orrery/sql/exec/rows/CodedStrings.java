@@ -14,7 +14,7 @@ import org.orrery.data.PackedBytes;
 final class CodedStrings {
 
   /** The different strings take at most so much, since they lie in one array. */
-  static final long BYTES_MAX = Math.clamp(HeapGuard.divisibleBytes() / 128, 1 << 20, 32 << 20);
+  static final long BYTES_MAX = Math.clamp(HeapGuard.divisibleBytes() / 32, 1 << 20, 32 << 20);
 
   /** Heap for a different string besides its bytes. */
   private static final int ENTRY_BYTES = 32;
