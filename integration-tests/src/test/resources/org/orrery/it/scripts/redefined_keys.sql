@@ -67,3 +67,37 @@ SELECT * FROM parted WHERE shifted(a) = 20;
 CREATE TABLE migrated (id int CONSTRAINT migrated_pk PRIMARY KEY);
 ALTER TABLE migrated ADD CONSTRAINT migrated_pk PRIMARY KEY (id);
 --> ERROR | 42P16 | multiple primary keys for table "migrated" are not allowed
+
+-- Conditions read a function's results from its index. A select list and a new constraint call it.
+CREATE FUNCTION last_digit(int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN nullif($1 % 10, 0); END';
+CREATE TABLE counters AS SELECT n FROM generate_series(1, 3000) n;
+--> 3000 rows
+CREATE INDEX ON counters (last_digit(n));
+CREATE INDEX ON counters (last_digit(n + 1)) WHERE last_digit(n + 1) IS NULL;
+SELECT count(*) FILTER (WHERE last_digit(n) = 4), count(*) FROM counters WHERE last_digit(n) IN (3, 4) OR last_digit(n) IS NULL;
+--> (count int8, count int8)
+--> 300 | 900
+SELECT count(*) FROM counters WHERE last_digit(n + 1) IS NULL;
+--> (count int8)
+--> 300
+SELECT n FROM counters WHERE last_digit(n) > 7 AND last_digit(n) <> n ORDER BY last_digit(n), n DESC LIMIT 2;
+--> (n int4)
+--> 2998
+--> 2988
+SELECT d, (SELECT count(*) FROM counters WHERE last_digit(n) = d) FROM generate_series(0, 2) d;
+--> (d int4, count int8)
+--> 0 | 0
+--> 1 | 300
+--> 2 | 300
+SELECT count(*) FROM generate_series(2990, 3010) g LEFT JOIN counters ON n = g WHERE last_digit(coalesce(n, 1)) = 1 OR last_digit(n) IS NULL;
+--> (count int8)
+--> 13
+CREATE OR REPLACE FUNCTION last_digit(int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN $1 % 100; END';
+SELECT max(last_digit(n) + 0) FROM counters;
+--> (max int4)
+--> 99
+ALTER TABLE counters ADD CHECK (last_digit(n) IS DISTINCT FROM 55);
+--> ERROR | 23514 | check constraint "counters_n_check" of relation "counters" is violated by some row
+--> schema: redefined_keys
+--> table: counters
+--> constraint: counters_n_check

@@ -198,6 +198,9 @@ CREATE TABLE remarks AS SELECT 'running dogs' AS body;
 --> 1 row
 CREATE INDEX ON remarks USING gin (to_tsvector('changing', body));
 ALTER TEXT SEARCH CONFIGURATION changing ALTER MAPPING FOR asciiword WITH simple;
+SELECT to_tsvector('changing', body) @@ 'running' FROM remarks;
+--> (?column? bool)
+--> t
 SELECT to_tsvector('changing', body) FROM remarks;
 --> (to_tsvector tsvector)
 --> 'dogs':2 'running':1

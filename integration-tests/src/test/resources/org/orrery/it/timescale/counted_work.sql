@@ -1004,3 +1004,17 @@ SELECT count(*) FROM reports WHERE document_of(body) @@ 'ru:*' AND id > 100;
 SELECT last_value FROM parsed;
 --> (last_value int8)
 --> 1
+
+-- So does a condition on another function of a user.
+CREATE FUNCTION pump_of(body text) RETURNS int LANGUAGE plpgsql IMMUTABLE AS
+  $$ BEGIN PERFORM count_parse(); RETURN split_part(body, ' ', 2); END $$;
+CREATE INDEX ON reports (pump_of(body));
+SELECT setval('parsed', 1);
+--> (setval int8)
+--> 1
+SELECT count(*) FROM reports WHERE pump_of(body) BETWEEN 2 AND 3;
+--> (count int8)
+--> 100
+SELECT last_value FROM parsed;
+--> (last_value int8)
+--> 1

@@ -16,6 +16,7 @@ public final class ScanRel extends AbstractRelNode {
   private final Relation relation;
   private final boolean withRowIds;
   private final List<KeptExpression> kept;
+  private final boolean isOfServer;
   private final List<KeptExpression> partitionKeys;
   private List<KeptExpression> given = List.of();
 
@@ -23,18 +24,21 @@ public final class ScanRel extends AbstractRelNode {
    * A scan with the given row type.
    *
    * @param kept expressions by which rows may be looked up
+   * @param isOfServer whether the statement is the server's own, such as the check of a constraint
    */
   public ScanRel(
       RelOptCluster cluster,
       Relation relation,
       boolean withRowIds,
       List<KeptExpression> kept,
+      boolean isOfServer,
       List<KeptExpression> partitionKeys,
       RelDataType rowType) {
     super(cluster, Rels.traits(cluster));
     this.relation = relation;
     this.withRowIds = withRowIds;
     this.kept = List.copyOf(kept);
+    this.isOfServer = isOfServer;
     this.partitionKeys = List.copyOf(partitionKeys);
     this.rowType = rowType;
   }
@@ -42,6 +46,11 @@ public final class ScanRel extends AbstractRelNode {
   /** Expressions by which rows may be looked up. */
   public List<KeptExpression> kept() {
     return kept;
+  }
+
+  /** Whether the statement is the server's own. */
+  public boolean isOfServer() {
+    return isOfServer;
   }
 
   /** The kept expressions whose values come last. */
@@ -56,7 +65,13 @@ public final class ScanRel extends AbstractRelNode {
     some.forEach(each -> fields.add("$kept" + each.column(), types.of(each.type())));
     var wider =
         new ScanRel(
-            getCluster(), relation, withRowIds, kept, partitionKeys, fields.uniquify().build());
+            getCluster(),
+            relation,
+            withRowIds,
+            kept,
+            isOfServer,
+            partitionKeys,
+            fields.uniquify().build());
     wider.given = List.copyOf(some);
     return wider;
   }

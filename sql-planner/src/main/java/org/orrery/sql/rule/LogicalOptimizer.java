@@ -49,12 +49,12 @@ public final class LogicalOptimizer {
     if (!Rels.has(withSubqueries, node -> node instanceof Filter) && !joins(withSubqueries)) {
       // The other rewrites are about conditions and joins.
       RelNode pushed = Pushdown.of(RowFields.taken(Pushdown.of(withSubqueries)));
-      return KeptDocuments.read(lifted(pushed, context), context);
+      return IndexedValues.read(lifted(pushed, context), context);
     }
     RelNode switched = Switches.decided(OneRowJoins.removed(withSubqueries), context);
     RelNode plain = ConstantConditions.decided(switched, context);
     RelNode optimized = rewrite(GuardedValues.of(plain), context);
-    return KeptDocuments.read(joins(optimized) ? rejoined(optimized, context) : optimized, context);
+    return IndexedValues.read(joins(optimized) ? rejoined(optimized, context) : optimized, context);
   }
 
   private static boolean joins(RelNode plan) {

@@ -1,6 +1,5 @@
 package org.orrery.sql.rule;
 
-import org.orrery.data.type.BuiltinTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +18,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.PhysicalKind;
+import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.algebra.Folding;
 import org.orrery.sql.algebra.FunctionScanRel;
 import org.orrery.sql.algebra.PgForm;

@@ -49,6 +49,7 @@ import org.orrery.sql.parser.ast.SelectStatement;
 import org.orrery.sql.parser.ast.TableRef;
 import org.orrery.sql.pgcatalog.text.ViewText;
 import org.orrery.sql.privilege.Privilege;
+import org.orrery.sql.privilege.RowReader;
 import org.orrery.sql.session.NamedRelation;
 import org.orrery.sql.session.Variables;
 import org.orrery.storage.api.lock.LockMode;
@@ -342,6 +343,7 @@ public final class RelationBinder {
         relation,
         withRowIds,
         kept,
+        analysis.context.reader().equals(RowReader.SERVER),
         partitionKeys,
         Rels.rowType(analysis.types, names, types));
   }

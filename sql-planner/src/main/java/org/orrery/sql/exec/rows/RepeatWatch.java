@@ -1,11 +1,11 @@
 package org.orrery.sql.exec.rows;
 
-import org.orrery.data.term.Hashes;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.ByteWords;
 import org.orrery.data.BytesVector;
 import org.orrery.data.PackedBytes;
+import org.orrery.data.term.Hashes;
 
 /**
  * Guesses whether rows repeat their long strings. It reads a few words of each string, and unpacks
@@ -68,8 +68,7 @@ final class RepeatWatch {
       int row = selection == null ? i : selection[i];
       if (!strings.isNull(row)) {
         watchedBytes += strings.lengths()[row];
-        differentBytes +=
-            isNew(strings, row, seen) ? strings.lengths()[row] + ENTRY_BYTES : 0;
+        differentBytes += isNew(strings, row, seen) ? strings.lengths()[row] + ENTRY_BYTES : 0;
       }
     }
     return watchedBytes >= Math.max(WATCHED_BYTES_MIN, REPEATS_MIN * differentBytes);
@@ -103,7 +102,8 @@ final class RepeatWatch {
     int step = (length - Long.BYTES) / (SAMPLES - 1);
     long hash = length;
     for (int i = 0; i < SAMPLES; i++) {
-      hash = Long.rotateLeft(hash, 7) + ByteWords.word(data, start + length - Long.BYTES - i * step);
+      hash =
+          Long.rotateLeft(hash, 7) + ByteWords.word(data, start + length - Long.BYTES - i * step);
     }
     return (int) Hashes.mixed(hash);
   }

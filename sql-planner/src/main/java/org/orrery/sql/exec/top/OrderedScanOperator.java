@@ -1,13 +1,12 @@
 package org.orrery.sql.exec.top;
 
-import org.orrery.storage.api.ScanRequest.TermCondition;
-import org.orrery.base.list.Each;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.base.error.SqlState;
+import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.BytesVector;
 import org.orrery.data.Vector;
@@ -34,6 +33,7 @@ import org.orrery.sql.exec.stream.LimitOperator;
 import org.orrery.sql.statistics.TransactionCounters;
 import org.orrery.storage.api.IndexOrder;
 import org.orrery.storage.api.ScanRequest;
+import org.orrery.storage.api.ScanRequest.TermCondition;
 
 /**
  * The rows of a sort, looked up in the order of an index as far as they are read. When the rows

@@ -52,8 +52,7 @@ class SharedStringsTest {
 
   /** Some are NULL, and some short. */
   private static byte @Nullable [] text(int number) {
-    String text =
-        number % 7 == 3 ? "short" + number : "-".repeat(TEXT_BYTES) + number;
+    String text = number % 7 == 3 ? "short" + number : "-".repeat(TEXT_BYTES) + number;
     return number % 11 == 0 ? null : text.getBytes(UTF_8);
   }
 

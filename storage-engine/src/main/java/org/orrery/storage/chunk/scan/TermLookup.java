@@ -106,8 +106,12 @@ final class TermLookup {
     int firstRows = request.lookups().firstRows();
     boolean stopsEarly = firstRows > 0 && firstRows < Batch.ROWS_MAX;
     // Few rows may have all of some common terms.
-    long counted = (long) request.lookups().countedMax() * (parts.size() == 1 ? 1 : TAKEN_A_CANDIDATE);
-    return new TermLookup(parts, !stopsEarly && Each.all(parts, part -> part.proof != 0), counted == 0 ? Long.MAX_VALUE : counted);
+    long counted =
+        (long) request.lookups().countedMax() * (parts.size() == 1 ? 1 : TAKEN_A_CANDIDATE);
+    return new TermLookup(
+        parts,
+        !stopsEarly && Each.all(parts, part -> part.proof != 0),
+        counted == 0 ? Long.MAX_VALUE : counted);
   }
 
   private static Stream<TermQuery> allConjuncts(TermQuery query) {
@@ -146,7 +150,9 @@ final class TermLookup {
         asked.add(new Asked(entries, part.query, part.proof));
       }
     }
-    int limit = (int) Math.min(Math.min(entriesMax, countedMax), findsMost ? rowCount : rowCount / PART + 1);
+    int limit =
+        (int)
+            Math.min(Math.min(entriesMax, countedMax), findsMost ? rowCount : rowCount / PART + 1);
     WantedRows found = search.inAll(asked, limit, before);
     return found == null || found.count() > limit
         ? new Found(before, 0)

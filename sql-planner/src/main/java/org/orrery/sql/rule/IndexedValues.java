@@ -17,7 +17,6 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.list.Each;
-import org.orrery.data.term.TermKind;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.data.type.SqlType;
 import org.orrery.sql.algebra.LockRowsRel;
@@ -36,41 +35,45 @@ import org.orrery.sql.exec.plan.Modify;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
- * Lets matches and ranks read the {@code tsvector} that an index on an expression keeps beside each
- * row. Parsing and stemming a text again costs a hundred times as much.
+ * Lets a query read costly values that an index on an expression keeps beside each row: matches and
+ * ranks take a {@code tsvector}, and the comparisons of WHERE the result of a user's function.
+ * Other readers, and checks of constraints, compute theirs, since a kept value is stale once its
+ * function has been replaced.
  *
- * <p>A scan gives its documents as further columns, up through filters, projections and joins.
+ * <p>A scan gives the values as further columns, up through filters, projections and joins.
  * Lowering leaves out those that nothing reads.
  */
-final class KeptDocuments extends PlanShuttle {
+final class IndexedValues extends PlanShuttle {
+  /** PostgreSQL would not ask the index of a smaller table, and so meets no stale value there. */
+  private static final int TABLE_ROWS_MIN = 128;
+
   private final PlanContext context;
 
   private int replacedCount;
 
   /**
-   * A document in a node's rows.
+   * A value in a node's rows.
    *
    * @param columns for each former field of the node the table's column that it is, or -1
    * @param field where the node has it now
    */
-  private record Document(KeptExpression kept, IntUnaryOperator columns, int field) {}
+  private record Kept(KeptExpression expression, IntUnaryOperator columns, int field) {}
 
   /**
    * A node with further fields.
    *
    * @param places where it has each of its former fields
    */
-  private record Wide(RelNode node, IntUnaryOperator places, List<Document> documents) {}
+  private record Wide(RelNode node, IntUnaryOperator places, List<Kept> kept) {}
 
-  private KeptDocuments(PlanContext context) {
+  private IndexedValues(PlanContext context) {
     this.context = context;
   }
 
   /** A plan with the same rows. */
   static RelNode read(RelNode plan, PlanContext context) {
-    return Rels.has(
-            plan, node -> node instanceof ScanRel scan && !documentsOf(scan, context).isEmpty())
-        ? new KeptDocuments(context).visit(plan)
+    return Rels.has(plan, node -> node instanceof ScanRel scan && !keptBy(scan, context).isEmpty())
+        ? new IndexedValues(context).visit(plan)
         : plan;
   }
 
@@ -111,43 +114,58 @@ final class KeptDocuments extends PlanShuttle {
         || (node instanceof ModifyRel write && write.kind() != Modify.Kind.INSERT);
   }
 
-  /** An index that storage searches has the document of every row. */
-  private static List<KeptExpression> documentsOf(ScanRel scan, PlanContext context) {
-    if (scan.kept().isEmpty() || !(scan.relation() instanceof TableEntry table)) {
+  /** An index that storage searches has the value of every row. */
+  private static List<KeptExpression> keptBy(ScanRel scan, PlanContext context) {
+    List<KeptExpression> costly = Each.kept(scan.kept(), each -> isCostly(each.value()));
+    if (costly.isEmpty()
+        || scan.isOfServer()
+        || !(scan.relation() instanceof TableEntry table)
+        || context.rowsOf(table.oid()) < TABLE_ROWS_MIN) {
       return List.of();
     }
     TableSchema schema = context.catalog().storageSchema(table);
     return Each.kept(
-        scan.kept(),
+        costly,
+        each -> {
+          int columnId = schema.columns().get(each.column()).columnId();
+          return Each.any(schema.indexes(), index -> index.contains(columnId));
+        });
+  }
+
+  private static boolean isCostly(Expr value) {
+    return Exprs.has(
+        value,
         each ->
-            schema
-                .indexes()
-                .contains(TermKind.WORDS.of(schema.columns().get(each.column()).columnId())));
+            each instanceof Expr.Call call
+                && (call.type() == BuiltinTypes.TSVECTOR || call.function().runsStatements()));
   }
 
   private Wide scan(ScanRel scan) {
-    List<KeptExpression> kept = documentsOf(scan, context);
+    List<KeptExpression> kept = keptBy(scan, context);
     int width = width(scan);
-    var documents = new ArrayList<Document>();
-    kept.forEach(each -> documents.add(new Document(each, same -> same, width + documents.size())));
-    return new Wide(kept.isEmpty() ? scan : scan.giving(kept), field -> field, documents);
+    var values = new ArrayList<Kept>();
+    kept.forEach(each -> values.add(new Kept(each, same -> same, width + values.size())));
+    return new Wide(kept.isEmpty() ? scan : scan.giving(kept), field -> field, values);
   }
 
   private Wide filter(LogicalFilter filter) {
     Wide all = wide(filter.getInput());
-    List<Document> documents = Each.mapped(all.documents, each -> among(each, filter));
-    RexNode condition = over(new Wide(all.node, all.places, documents), filter.getCondition());
-    return new Wide(filter.copy(filter.getTraitSet(), all.node, condition), all.places, documents);
+    List<Kept> values = Each.mapped(all.kept, each -> among(each, filter));
+    RexNode condition =
+        filter.getCondition().accept(new Replacer(new Wide(all.node, all.places, values), true));
+    return new Wide(filter.copy(filter.getTraitSet(), all.node, condition), all.places, values);
   }
 
   /**
-   * A partial index keeps {@code CASE WHEN condition THEN document END}, which is the document in
-   * the rows of a filter that has the condition.
+   * A partial index keeps {@code CASE WHEN condition THEN value END}, which is the value in the
+   * rows of a filter that has the condition. That condition must not come to read such values
+   * itself.
    */
-  private Document among(Document document, LogicalFilter filter) {
-    KeptExpression kept = document.kept;
-    if (!(kept.value() instanceof Expr.Case(List<Expr.Case.When> whens, var _, var _))) {
-      return document;
+  private Kept among(Kept value, LogicalFilter filter) {
+    KeptExpression kept = value.expression;
+    if (!(kept.value() instanceof Expr.Case(List<Expr.Case.When> whens, var _, var _))
+        || isCostly(whens.getFirst().condition())) {
+      return value;
     }
     List<Expr> given =
         RelOptUtil.conjunctions(filter.getCondition()).stream()
@@ -155,12 +173,12 @@ final class KeptDocuments extends PlanShuttle {
             .flatMap(Stream::ofNullable)
             .toList();
     for (Expr needed : Exprs.conjuncts(whens.getFirst().condition())) {
-      if (!Each.any(given, each -> KeptExpression.isSame(each, needed, document.columns))) {
-        return document;
+      if (!Each.any(given, each -> KeptExpression.isSame(each, needed, value.columns))) {
+        return value;
       }
     }
     var whole = new KeptExpression(kept.column(), kept.type(), whens.getFirst().result());
-    return new Document(whole, document.columns, document.field);
+    return new Kept(whole, value.columns, value.field);
   }
 
   private @Nullable Expr lowered(RexNode value) {
@@ -171,17 +189,17 @@ final class KeptDocuments extends PlanShuttle {
     Wide input = wide(project.getInput());
     List<RexNode> former = project.getProjects();
     var outputs = new ArrayList<>(Each.mapped(former, each -> over(input, each)));
-    var documents = new ArrayList<Document>();
-    for (Document each : input.documents) {
+    var values = new ArrayList<Kept>();
+    for (Kept each : input.kept) {
       IntUnaryOperator columns =
           field ->
               former.get(field) instanceof RexInputRef passed
                   ? each.columns.applyAsInt(passed.getIndex())
                   : -1;
-      documents.add(new Document(each.kept, columns, outputs.size()));
+      values.add(new Kept(each.expression, columns, outputs.size()));
       outputs.add(field(input.node, each.field));
     }
-    return new Wide(project(input.node, outputs), field -> field, documents);
+    return new Wide(project(input.node, outputs), field -> field, values);
   }
 
   private Wide join(LogicalJoin join) {
@@ -194,21 +212,23 @@ final class KeptDocuments extends PlanShuttle {
             field < width
                 ? left.places.applyAsInt(field)
                 : shift + right.places.applyAsInt(field - width);
-    var paired = new ArrayList<Document>();
+    var paired = new ArrayList<Kept>();
     // The expression of a missing row need not be NULL.
-    var passed = new ArrayList<Document>();
-    for (Document each : left.documents) {
+    var passed = new ArrayList<Kept>();
+    for (Kept each : left.kept) {
       paired.add(
-          new Document(
-              each.kept, field -> field < width ? each.columns.applyAsInt(field) : -1, each.field));
+          new Kept(
+              each.expression,
+              field -> field < width ? each.columns.applyAsInt(field) : -1,
+              each.field));
       if (!join.getJoinType().generatesNullsOnLeft()) {
         passed.add(paired.getLast());
       }
     }
-    for (Document each : right.documents) {
+    for (Kept each : right.kept) {
       paired.add(
-          new Document(
-              each.kept,
+          new Kept(
+              each.expression,
               field -> field < width ? -1 : each.columns.applyAsInt(field - width),
               shift + each.field));
       if (!join.getJoinType().generatesNullsOnRight()) {
@@ -229,7 +249,7 @@ final class KeptDocuments extends PlanShuttle {
   }
 
   private RexNode over(Wide input, RexNode expression) {
-    return expression.accept(new Replacer(input));
+    return expression.accept(new Replacer(input, false));
   }
 
   private static int width(RelNode node) {
@@ -247,8 +267,10 @@ final class KeptDocuments extends PlanShuttle {
   /** Moves an expression over a node's former fields to its present ones. */
   private final class Replacer extends RexShuttle {
     private final Wide input;
+    private final boolean isOfFilter;
 
-    Replacer(Wide input) {
+    Replacer(Wide input, boolean isOfFilter) {
+      this.isOfFilter = isOfFilter;
       this.input = input;
     }
 
@@ -260,18 +282,21 @@ final class KeptDocuments extends PlanShuttle {
 
     @Override
     public RexNode visitCall(RexCall call) {
-      // Other readers get a new document: a kept one is stale once its configuration has changed.
-      return input.documents.isEmpty()
-              || !Each.any(call.getOperands(), each -> isOf(each, BuiltinTypes.TSQUERY))
-          ? super.visitCall(call)
-          : call.clone(call.getType(), Each.mapped(call.getOperands(), this::searched));
+      boolean takesKept =
+          !input.kept.isEmpty()
+              && ((isOfFilter && isOf(call, BuiltinTypes.BOOL))
+                  || Each.any(call.getOperands(), each -> isOf(each, BuiltinTypes.TSQUERY)));
+      return takesKept
+          ? call.clone(call.getType(), Each.mapped(call.getOperands(), this::replaced))
+          : super.visitCall(call);
     }
 
-    private RexNode searched(RexNode operand) {
-      if (operand instanceof RexCall && isOf(operand, BuiltinTypes.TSVECTOR)) {
-        Expr value = lowered(operand);
-        for (Document each : input.documents) {
-          if (value != null && each.kept.is(value, each.columns)) {
+    private RexNode replaced(RexNode operand) {
+      Expr value = null;
+      for (Kept each : input.kept) {
+        if (operand instanceof RexCall && isOf(operand, each.expression.type())) {
+          value = value == null ? lowered(operand) : value;
+          if (value != null && each.expression.is(value, each.columns)) {
             replacedCount++;
             return new RexInputRef(each.field, operand.getType());
           }
