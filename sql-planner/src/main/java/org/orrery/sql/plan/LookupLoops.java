@@ -394,11 +394,12 @@ final class LookupLoops {
     }
     Expr condition = untested(Objects.requireNonNull(join.condition()), left, side);
     boolean isInner = join.kind() == JoinKind.INNER;
-    boolean isOfPairs = !isInner && condition != null;
-    Expr ofPairs =
-        isOfPairs ? Exprs.withInputs(condition, each -> outputs.get(each.index())) : null;
-    if (isOfPairs && ofPairs == null) {
-      return null;
+    Expr ofPairs = null;
+    if (!isInner && condition != null) {
+      ofPairs = Exprs.withInputs(condition, each -> outputs.get(each.index()));
+      if (ofPairs == null) {
+        return null;
+      }
     }
     JoinKind kind = isInner ? JoinKind.INNER : JoinKind.LEFT;
     var rows =

@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
 import org.orrery.data.Batch;
@@ -243,7 +242,8 @@ final class NestedLoopOperator implements Operator {
     if (ofPairs != null
         && join.right() instanceof PhysicalPlan.TableScan scan
         && !scan.indexes().asked().terms().isEmpty()) {
-      BitSet asked = Exprs.inputSet(Stream.ofNullable(join.condition()).toList());
+      Expr condition = join.condition();
+      BitSet asked = condition == null ? new BitSet() : Exprs.inputSet(List.of(condition));
       int width = join.left().types().size();
       search.readOnly(
           () ->

@@ -128,7 +128,7 @@ public enum Language {
     if (word.length() > STEMMED_LENGTH_MAX) {
       return word;
     }
-    int slot = (word.hashCode() + ordinal()) & (KNOWN_STEMS - 1);
+    int slot = (word.hashCode() + configuration.hashCode()) & (KNOWN_STEMS - 1);
     Stem known = STEMS.get(slot);
     if (known != null && known.language == this && known.word.equals(word)) {
       return known.stem;
