@@ -29,6 +29,7 @@ import org.orrery.storage.chunk.Tables.Row;
 import org.orrery.storage.chunk.check.ChunkVerifier;
 import org.orrery.storage.chunk.container.IndexWork;
 import org.orrery.storage.chunk.container.SegmentFiles;
+import org.orrery.storage.chunk.container.SegmentIndexes;
 import org.orrery.storage.chunk.index.WantedRows;
 import org.orrery.storage.chunk.scan.RowLookup;
 import org.orrery.storage.manifest.ChunkState;
@@ -103,6 +104,13 @@ class TermIndexTest {
 
   private List<Row> found(String pattern) {
     return found(pattern, NOW).stream().map(Tables.Named::row).toList();
+  }
+
+  @Test
+  void theFilesOfTermsThatNoKindHasAreRetired() {
+    assertThat(List.of("42-1.2_-4.oidx", "42-1.2_-16.oidx")).allMatch(SegmentIndexes::isRetired);
+    assertThat(List.of("42-1.2_-19.oidx", "42-1.2_-5.oidx", "42-1.2_4.oidx", "42-4.oseg", "x.oidx"))
+        .noneMatch(SegmentIndexes::isRetired);
   }
 
   @Test

@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
@@ -49,6 +51,9 @@ public final class SegmentIndexes {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentIndexes.class);
 
   public static final String SUFFIX = ".oidx";
+
+  private static final Pattern TERM_KIND =
+      Pattern.compile("_(-\\d{1,9})" + Pattern.quote(SUFFIX) + "$");
 
   /** The heap may be short for a moment, or too small for good. */
   private static final int ATTEMPTS = 3;
@@ -95,9 +100,10 @@ public final class SegmentIndexes {
     return Arrays.stream(columns.split("_")).map(Integer::valueOf).toList();
   }
 
-  /** Whether a file is of an index by terms that only earlier versions had. */
+  /** Whether a file is of an index by terms that only other versions have. */
   public static boolean isRetired(String indexName) {
-    return indexName.endsWith("_-4" + SUFFIX);
+    Matcher kind = TERM_KIND.matcher(indexName);
+    return kind.find() && TermKind.of(List.of(Integer.valueOf(kind.group(1)))) == null;
   }
 
   /** The name of the segment that an index's file is about. */
