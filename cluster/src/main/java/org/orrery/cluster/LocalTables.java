@@ -242,7 +242,8 @@ final class LocalTables implements TableAccess {
     for (ChunkPlace place : places) {
       Chunk chunk = visibleChunk(place, request.snapshot());
       if (chunk != null) {
-        splits.add(new Split(place.info(), Math.max(0, chunk.rowCount())));
+        long rows = chunk.rowCount(request.snapshot().transactionId());
+        splits.add(new Split(place.info(), Math.max(0, rows)));
       }
     }
     return splits;
@@ -571,15 +572,11 @@ final class LocalTables implements TableAccess {
 
   @Override
   public double rowsEstimate(long storageId) {
-    return estimate(storageId, Chunk::rowCount);
+    return rowsEstimate(storageId, 0);
   }
 
   @Override
-  public double stagedRowsEstimate(long storageId) {
-    return estimate(storageId, Chunk::allStagedRows);
-  }
-
-  private double estimate(long storageId, ToLongFunction<Chunk> rowsOf) {
+  public double rowsEstimate(long storageId, long transactionId) {
     ChunkIndex index = context.meta().index(storageId);
     if (index == null) {
       return 0;
@@ -592,7 +589,7 @@ final class LocalTables implements TableAccess {
       }
       Chunk chunk = context.shard(place.shard()).shard().chunk(place.info().chunkId());
       if (chunk != null) {
-        rows += rowsOf.applyAsLong(chunk);
+        rows += chunk.rowCount(transactionId);
         counted++;
       }
     }

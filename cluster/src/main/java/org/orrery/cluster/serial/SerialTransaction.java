@@ -320,7 +320,8 @@ public final class SerialTransaction implements ReadWatch {
     return mayHaveOverlooked;
   }
 
-  boolean isSafe() {
+  /** Whether its reads need not be noted any more. */
+  public boolean isSafe() {
     return isSafe;
   }
 

@@ -143,7 +143,8 @@ public final class ClusterTransaction implements Transaction {
 
   /** A snapshot of this transaction, whose reads are noted if need be. */
   private Snapshot watched(long readTimestamp, boolean isKept) {
-    return new Snapshot(readTimestamp, transactionId, Integer.MAX_VALUE, serial, isKept, null);
+    SerialTransaction watch = serial == null || serial.isSafe() ? null : serial;
+    return new Snapshot(readTimestamp, transactionId, Integer.MAX_VALUE, watch, isKept, null);
   }
 
   @Override
@@ -428,7 +429,7 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public void flush() {
     requireOpen();
-    if (buffers.haveKeys() || buffers.singleShard() == 0) {
+    if (buffers.haveKeys() || buffers.singleShard() == 0 || buffers.doubleChunk(transactionId)) {
       buffers.stage();
     }
     // Else nothing but the log can refuse the rows. They go with the rows of further INSERTs, or

@@ -67,6 +67,10 @@ final class OwnerBuffer {
     return writer.rowCount() == 0;
   }
 
+  int rowCount() {
+    return writer.rowCount();
+  }
+
   /** Bytes that the rows take in an entry. */
   int size() {
     return writer.size();

@@ -1,5 +1,6 @@
 package org.orrery.cluster.txn;
 
+import org.orrery.storage.chunk.Chunk;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,9 @@ final class WriteBuffers {
 
   /** Chunks that a transaction buffers for: each has an encoder, which holds 250 kB. */
   private static final int CHUNKS_MAX = WriterPool.POOLED_MAX;
+
+  /** Fewer rows change no plan. */
+  private static final int DOUBLING_ROWS_MIN = 16;
 
   private final ClusterContext context;
   private final Stage stage;
@@ -192,6 +196,20 @@ final class WriteBuffers {
     for (OwnerBuffer buffer : buffers.values()) {
       if (!buffer.schema().uniqueKeys().isEmpty()) {
         return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether some rows here double their chunk, which estimates should then know of. */
+  boolean doubleChunk(long transactionId) {
+    for (OwnerBuffer buffer : buffers.values()) {
+      if (buffer.rowCount() >= DOUBLING_ROWS_MIN) {
+        ChunkPlace place = buffer.place();
+        Chunk chunk = context.shard(place.shard()).shard().chunk(place.info().chunkId());
+        if (chunk == null || buffer.rowCount() > chunk.rowCount(transactionId)) {
+          return true;
+        }
       }
     }
     return false;

@@ -12,24 +12,31 @@ import org.orrery.storage.api.schema.TableSchema;
 /** Table sizes as storage counts them, and the values of columns as samples show them. */
 public final class StoredRowCounts implements TableStatistics {
 
-  /**
-   * Uncommitted rows count from here on: a join must not keep a table in memory that its own
-   * transaction has loaded. Fewer do no harm, and would make plans depend on other sessions.
-   */
-  private static final int STAGED_ROWS_MIN = 10_000;
-
   private final TableAccess tables;
   private final DistinctValues values;
+  private final long transactionId;
 
+  /** Of the committed rows. */
   public StoredRowCounts(TableAccess tables, Clock clock) {
+    this(tables, new DistinctValues(tables, clock), 0);
+  }
+
+  private StoredRowCounts(TableAccess tables, DistinctValues values, long transactionId) {
     this.tables = tables;
-    this.values = new DistinctValues(tables, clock);
+    this.values = values;
+    this.transactionId = transactionId;
+  }
+
+  @Override
+  public TableStatistics seenBy(long writer) {
+    return writer == transactionId
+        ? this
+        : new StoredRowCounts(tables, values.seenBy(writer), writer);
   }
 
   @Override
   public double rowCount(TableEntry table) {
-    double staged = tables.stagedRowsEstimate(table.storageId());
-    return tables.rowsEstimate(table.storageId()) + (staged < STAGED_ROWS_MIN ? 0 : staged);
+    return tables.rowsEstimate(table.storageId(), transactionId);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec;
 
+import org.orrery.sql.exec.plan.TableSizes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,9 +44,14 @@ import org.orrery.storage.api.UnreadValues;
  * One execution of a plan: its parameters, snapshot and transaction, and what operators share. Used
  * by the execution's thread, except where a method says otherwise.
  */
-public final class ExecutionContext implements EvaluationContext, AutoCloseable {
+public final class ExecutionContext implements EvaluationContext, TableSizes, AutoCloseable {
 
   private static final Object[] NO_VALUES = {};
+
+  /** Beyond so many scans or rows, the notes of a serializable statement are coarse anyway. */
+  private static final int EXACT_SCANS_MAX = 256;
+
+  private static final int EXACT_ROWS_MAX = 65_536;
 
   private final EvaluationContext session;
   private final @Nullable TableAccess access;
@@ -79,6 +85,7 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   private volatile boolean mayRowsMove;
   private final List<Runnable> closings = new ArrayList<>();
   private final AtomicLong scannedRows = new AtomicLong();
+  private final AtomicLong watchedScans = new AtomicLong();
   private volatile int firstRows = Batch.ROWS_MAX;
   private final Map<Object, Object> kept = new ConcurrentHashMap<>();
   private @Nullable IdentityHashMap<PhysicalPlan, Reruns> reruns;
@@ -235,6 +242,11 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** The tables; see {@link #hasTables}. */
   public TableAccess access() {
     return Objects.requireNonNull(access);
+  }
+
+  @Override
+  public double rowsOf(PhysicalPlan.TableScan scan) {
+    return access().rowsEstimate(scan.table().storageId(), snapshot.transactionId());
   }
 
   /** The session's transaction. */
@@ -435,6 +447,30 @@ public final class ExecutionContext implements EvaluationContext, AutoCloseable 
   /** How many rows all scans have looked at so far. */
   public long scannedRows() {
     return scannedRows.get();
+  }
+
+  /** The snapshot for a scan that begins. Any thread. */
+  public Snapshot snapshotOfScan() {
+    if (snapshot.watch() != null) {
+      watchedScans.incrementAndGet();
+    }
+    return snapshot;
+  }
+
+  /**
+   * Whether rows may be read that the answer does not need, to save some scans. A serializable
+   * transaction counts all as read, and so may fail more often. Once true, it stays so. Any thread.
+   */
+  public boolean mayReadMore(int savedScans) {
+    if (snapshot.watch() == null) {
+      return true;
+    }
+    boolean isMuch =
+        watchedScans.get() + savedScans >= EXACT_SCANS_MAX || scannedRows.get() >= EXACT_ROWS_MAX;
+    if (isMuch) {
+      watchedScans.set(EXACT_SCANS_MAX);
+    }
+    return isMuch;
   }
 
   /** A number that is computed once for the whole execution. Any thread. */

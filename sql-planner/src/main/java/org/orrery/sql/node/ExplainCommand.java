@@ -160,7 +160,7 @@ final class ExplainCommand {
           node ->
               ReadWaits.cancellable(
                   context::checkCancelled,
-                  () -> session.node().planner().rowsEstimate(node, access.catalog())),
+                  () -> session.node().planner().rowsEstimate(node, access.planning())),
           options,
           new Explanation.Times(planned - started, options.isAnalyze() ? ended - planned : null));
     }

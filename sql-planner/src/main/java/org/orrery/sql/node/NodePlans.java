@@ -47,7 +47,7 @@ final class NodePlans {
     if (kept != null
         && now - kept.madeNanos < AGE_NANOS_MAX
         && kept.plan.serves(context, kept.catalog)
-        && kept.plan.grounds().sizesHold()) {
+        && kept.plan.grounds().sizes().hold(context.writerId())) {
       return kept.plan;
     }
     PlannedStatement plan = planning.get();

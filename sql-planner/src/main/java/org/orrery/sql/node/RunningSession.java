@@ -463,6 +463,11 @@ final class RunningSession implements SessionAccess {
   }
 
   @Override
+  public long writerId() {
+    return transaction.numbers().id();
+  }
+
+  @Override
   public Snapshot snapshot() {
     return transaction.snapshot();
   }

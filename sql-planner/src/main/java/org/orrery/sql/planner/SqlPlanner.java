@@ -64,12 +64,10 @@ import org.orrery.sql.session.Variables;
 /** Binds and plans statements for sessions. Thread-safe. */
 public final class SqlPlanner implements StatementPlanner {
 
-  private final Planner planner;
   private final TableStatistics statistics;
 
   /** A planner that chooses by these sizes. */
   public SqlPlanner(TableStatistics statistics) {
-    this.planner = new Planner(statistics);
     this.statistics = statistics;
   }
 
@@ -114,13 +112,13 @@ public final class SqlPlanner implements StatementPlanner {
     PlanningContext context = watch.context();
     BoundStatement bound = Binder.bind(statement, parameterTypes, context);
     var asked = new LinkedHashSet<Expr>();
+    var planner = new Planner(statistics.seenBy(watch.writerId()));
     PhysicalPlan plan = planner.plan(bound.rel(), context.catalog(), decided, asked::add);
     PlanVariants variants = null;
-    int scans =
-        decided.equals(PlanVariants.Decided.NOTHING) && mayHaveVariants(bound, context)
-            ? scans(plan)
-            : 0;
-    if (scans > 0) {
+    int scans = scans(plan);
+    if (scans > 0
+        && decided.equals(PlanVariants.Decided.NOTHING)
+        && mayHaveVariants(bound, context)) {
       // A single scan decides its switches when it starts.
       PlanVariants.Open open =
           ShapingValues.of(plan, scans > 1 || hasCorrelatedLimit(plan) ? asked : Set.of());
@@ -149,8 +147,12 @@ public final class SqlPlanner implements StatementPlanner {
         bound.namesPresent(),
         Plans.callsWriter(plan),
         bound.ruleQuery(),
-        watch.end(dependencies.values(), statistics::rowCount),
+        watch.end(dependencies.values(), this::rowCount, scans > 1),
         variants);
+  }
+
+  private double rowCount(TableEntry table, long writerId) {
+    return statistics.seenBy(writerId).rowCount(table);
   }
 
   /** {@code 'now'} must be read only once. */
@@ -191,8 +193,8 @@ public final class SqlPlanner implements StatementPlanner {
   }
 
   @Override
-  public double rowsEstimate(PhysicalPlan node, Catalog catalog) {
-    return planner.rowsEstimate(node, catalog);
+  public double rowsEstimate(PhysicalPlan node, PlanningContext context) {
+    return new Planner(statistics.seenBy(context.writerId())).rowsEstimate(node, context.catalog());
   }
 
   @Override

@@ -162,10 +162,8 @@ final class SuspectRows {
 
   /** Whether so many look-ups take less time than reading the table with its uncommitted rows. */
   private boolean isSmallShare(int count) {
-    TableAccess tables = session.execution().access();
-    long storage = constraint.table.storageId();
     return (double) LOOKUP_ROWS * count
-        < tables.rowsEstimate(storage) + tables.stagedRowsEstimate(storage);
+        < session.tables().rowsEstimate(constraint.table.storageId(), session.writerId());
   }
 
   private void run(String sql, List<SqlType> types, List<Object> values, Consumer<Batch> output) {

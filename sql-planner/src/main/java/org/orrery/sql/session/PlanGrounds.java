@@ -25,42 +25,34 @@ import org.orrery.sql.session.PlannedStatement.Dependency;
 
 /**
  * What planning has read of the catalog, and the sizes of the plan's tables. By these a plan
- * outlives definitions that do not concern it, such as other sessions' temporary tables. Immutable.
+ * outlives definitions that do not concern it, such as other sessions' temporary tables. Thread-safe.
  */
 public final class PlanGrounds {
 
   /** Of a plan that serves one version of the catalog, whatever the sizes. */
   public static final PlanGrounds UNKNOWN =
-      new PlanGrounds(_ -> false, true, new SearchPath(List.of()), List.of(), List.of(), _ -> 0);
-
-  /** Plans are the same for all sizes of a table below this. */
-  private static final double FEW_ROWS = 16;
+      new PlanGrounds(_ -> false, true, new SearchPath(List.of()), List.of(), PlannedSizes.NONE);
 
   /** A literal of a type such as {@code regclass}, and what it meant. */
   private record Name(NamedType type, String text, long oid) {}
-
-  private record Size(TableEntry table, double rows) {}
 
   private final Predicate<Catalog> answers;
   private final boolean areOfRole;
   private final SearchPath path;
   private final List<Name> names;
-  private final List<Size> sizes;
-  private final ToDoubleFunction<TableEntry> rows;
+  private final PlannedSizes sizes;
 
   private PlanGrounds(
       Predicate<Catalog> answers,
       boolean areOfRole,
       SearchPath path,
       List<Name> names,
-      List<Size> sizes,
-      ToDoubleFunction<TableEntry> rows) {
+      PlannedSizes sizes) {
     this.answers = answers;
     this.areOfRole = areOfRole;
     this.path = path;
     this.names = names;
     this.sizes = sizes;
-    this.rows = rows;
   }
 
   /**
@@ -71,7 +63,7 @@ public final class PlanGrounds {
     return path.equals(context.searchPath())
         && answers.test(context.catalog())
         && meanTheSame(context.evaluation().format().names())
-        && sizesHold();
+        && sizes.hold(context.writerId());
   }
 
   /**
@@ -94,15 +86,8 @@ public final class PlanGrounds {
     }
   }
 
-  /** Whether none of the plan's tables has doubled or halved. */
-  public boolean sizesHold() {
-    for (Size each : sizes) {
-      double now = rows.applyAsDouble(each.table);
-      if (Math.max(each.rows, now) > Math.max(FEW_ROWS, 2 * Math.min(each.rows, now))) {
-        return false;
-      }
-    }
-    return true;
+  public PlannedSizes sizes() {
+    return sizes;
   }
 
   /** Stands between one planning and its session. Thread: the session's. */
@@ -126,26 +111,24 @@ public final class PlanGrounds {
       return watched.with(catalog, this);
     }
 
+    /** As {@link PlanningContext#writerId}, which would tie the plan to the whole catalog. */
+    public long writerId() {
+      return watched.writerId();
+    }
+
     /**
      * Ends the planning.
      *
-     * @param rows gives the size of a table, now and later
+     * @param isJoin whether the plan has several scans
      */
-    public PlanGrounds end(Collection<Dependency> dependencies, ToDoubleFunction<TableEntry> rows) {
-      var sizes = new ArrayList<Size>(dependencies.size());
-      for (Dependency each : dependencies) {
-        if ((each.relation() instanceof ChunkRelation chunk ? chunk.table() : each.relation())
-            instanceof TableEntry table) {
-          sizes.add(new Size(table, rows.applyAsDouble(table)));
-        }
-      }
+    public PlanGrounds end(
+        Collection<Dependency> dependencies, PlannedSizes.Counter counter, boolean isJoin) {
       return new PlanGrounds(
           catalog.end(),
           catalog.areRolesRead(),
           watched.searchPath(),
           List.copyOf(names),
-          sizes,
-          rows);
+          PlannedSizes.of(dependencies, counter, writerId(), isJoin));
     }
 
     @Override

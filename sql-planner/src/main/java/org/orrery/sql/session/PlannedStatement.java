@@ -255,7 +255,8 @@ public record PlannedStatement(
   }
 
   /**
-   * Whether the relations it was planned for are the same in {@code catalog}.
+   * Whether the relations it was planned for are the same in {@code catalog}, and have not been
+   * found to have outgrown it.
    *
    * @param known a catalog in which they were; null for none
    */
@@ -271,6 +272,6 @@ public record PlannedStatement(
         return false;
       }
     }
-    return true;
+    return !grounds.sizes().isOutgrown();
   }
 }

@@ -41,6 +41,11 @@ public record PlanningContext(
     return use == Use.CURSOR;
   }
 
+  /** See {@link TransactionAccess#writerId}. */
+  public long writerId() {
+    return evaluation.session(SessionAccess.class).writerId();
+  }
+
   /** A context for a statement that is not a CALL. */
   public PlanningContext(
       Catalog catalog, SearchPath searchPath, RowReader reader, EvaluationContext evaluation) {

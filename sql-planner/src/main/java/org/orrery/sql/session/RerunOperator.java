@@ -192,7 +192,7 @@ public final class RerunOperator implements Operator {
             node ->
                 node instanceof PhysicalPlan.TableScan scan
                     && !scan.isByKey()
-                    && context.access().rowsEstimate(scan.table().storageId()) >= LARGE_ROWS_MIN)
+                    && context.rowsOf(scan) >= LARGE_ROWS_MIN)
         && !Plans.has(planned.plan(), PhysicalPlan.SystemScan.class::isInstance);
   }
 

@@ -38,7 +38,7 @@ public interface StatementPlanner {
       PlanningContext context);
 
   /** Rows that a node of a plan may give, roughly. */
-  double rowsEstimate(PhysicalPlan node, Catalog catalog);
+  double rowsEstimate(PhysicalPlan node, PlanningContext context);
 
   /** What is known of columns, by which executions choose their ways. */
   default ColumnSamples samples() {

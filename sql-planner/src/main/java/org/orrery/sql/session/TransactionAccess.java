@@ -49,6 +49,9 @@ public interface TransactionAccess extends SessionInfo {
   /** The running transaction. */
   Transaction transaction();
 
+  /** What storage knows the transaction's own rows by; 0 while it has none. Begins nothing. */
+  long writerId();
+
   /** A snapshot for work that starts now. */
   Snapshot snapshot();
 

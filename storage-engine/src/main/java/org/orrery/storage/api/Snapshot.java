@@ -37,6 +37,13 @@ public record Snapshot(
     return isKept && transactionId != 0;
   }
 
+  /** This snapshot for guesses: what is read with it must not reach any answer. */
+  public Snapshot unwatched() {
+    return watch == null
+        ? this
+        : new Snapshot(readTimestamp, transactionId, firstUnseen, null, isKept, sieve);
+  }
+
   /** This snapshot for some of its rows. */
   public Snapshot through(RowSieve some) {
     return new Snapshot(readTimestamp, transactionId, firstUnseen, watch, isKept, some);

@@ -205,12 +205,16 @@ public interface TableAccess extends ChunkLookup {
     return 0;
   }
 
-  /** About how many rows a storage has. Looks at a few chunks, however many there are. */
+  /** About how many committed rows a storage has. Looks at a few chunks, however many there are. */
   double rowsEstimate(long storageId);
 
-  /** The same for the rows that open transactions have added. */
-  default double stagedRowsEstimate(long storageId) {
-    return 0;
+  /**
+   * The same with the rows that an open transaction has added.
+   *
+   * @param transactionId as {@link Snapshot#transactionId}
+   */
+  default double rowsEstimate(long storageId, long transactionId) {
+    return rowsEstimate(storageId);
   }
 
   /**

@@ -443,13 +443,10 @@ public final class Chunk implements AutoCloseable {
     return version.stagedBytes();
   }
 
-  /** Rows of open transactions, in memory or in files. */
-  public long allStagedRows() {
-    long rows = 0;
-    for (StagedRows each : version.staged()) {
-      rows += each.rowCount();
-    }
-    return rows;
+  /** {@link #rowCount} with the rows by which an open transaction makes it grow. */
+  public long rowCount(long transactionId) {
+    StagedRows own = version.stagedOf(transactionId);
+    return rowCount + (own == null ? 0 : own.growth());
   }
 
   /** Rows of open transactions that are in memory. */

@@ -24,7 +24,8 @@ public final class StagedRows {
    */
   public static final int LATE = -2;
 
-  private static final int HIDDEN = -1;
+  /** The sub-transaction of rows that were rolled back. */
+  static final int HIDDEN = -1;
 
   /**
    * Rows in memory.
@@ -322,6 +323,12 @@ public final class StagedRows {
   /** The number of staged rows, including hidden rows and rows in pending segments. */
   public long rowCount() {
     return parts.length == 0 ? sealedRows : parts[parts.length - 1].end();
+  }
+
+  /** By how many rows a commit would make the chunk grow; 0 if it would shrink. */
+  public long growth() {
+    long added = rowCount() - runs.hiddenRows();
+    return added == 0 ? 0 : Math.max(0, added - deletes.size());
   }
 
   /** Rows that are not in pending segments. */

@@ -25,6 +25,7 @@ final class StagedRuns {
   private final int count;
   private final int subMax;
   private final boolean hasLate;
+  private final long hiddenRows;
 
   private StagedRuns() {
     this.last = new Run(0, Integer.MIN_VALUE, 0);
@@ -33,6 +34,7 @@ final class StagedRuns {
     this.count = 0;
     this.subMax = Integer.MIN_VALUE;
     this.hasLate = false;
+    this.hiddenRows = 0;
   }
 
   private StagedRuns(StagedRuns before, Run last) {
@@ -43,6 +45,8 @@ final class StagedRuns {
     this.count = before.count + 1;
     this.subMax = Math.max(before.subMax, last.sub());
     this.hasLate = before.hasLate || last.sub() == StagedRows.LATE;
+    this.hiddenRows =
+        before.hiddenRows + (last.sub() == StagedRows.HIDDEN ? last.end() - before.last.end() : 0);
   }
 
   /** These runs as they are, oldest first. */
@@ -65,6 +69,11 @@ final class StagedRuns {
   /** Whether a run is of {@link StagedRows#LATE}. Each read of a kept snapshot asks. */
   boolean hasLate() {
     return hasLate;
+  }
+
+  /** The rows that rollbacks to savepoints have undone. */
+  long hiddenRows() {
+    return hiddenRows;
   }
 
   Run last() {

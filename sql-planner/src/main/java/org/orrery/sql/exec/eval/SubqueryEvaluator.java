@@ -117,10 +117,10 @@ final class SubqueryEvaluator implements Evaluator {
             : Plans.rowsARun(
                 subquery.plan(),
                 subquery.membership().rows(),
-                context.hasTables() ? context.access() : null);
+                context.hasTables() ? context : null);
     this.searchCost =
         subquery.membership() != null && context.hasTables()
-            ? SearchCosts.ofAll(subquery.plan(), context.access())
+            ? SearchCosts.ofAll(subquery.plan(), context)
             : 0;
     this.captures = captures.toArray(Evaluator[]::new);
     this.operands = operands.toArray(Evaluator[]::new);
@@ -129,7 +129,7 @@ final class SubqueryEvaluator implements Evaluator {
     this.lists =
         subquery.correlation() >= 0 && SubqueryAnswers.takeLists(subquery)
             ? new SubqueryLists(
-                operators, subquery.plan(), subquery.correlation(), SubqueryAnswers.need(subquery))
+                operators, context, subquery.plan(), subquery.correlation(), SubqueryAnswers.need(subquery))
             : null;
     this.byKey =
         subquery.kind() != Expr.Subquery.Kind.EXISTS

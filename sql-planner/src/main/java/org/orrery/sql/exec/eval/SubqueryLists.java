@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.eval;
 
+import org.orrery.sql.exec.ExecutionContext;
 import org.jspecify.annotations.Nullable;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
@@ -14,6 +15,7 @@ public final class SubqueryLists {
   private static final int LISTS_AN_OFFER = 8_192;
 
   private final Subplans operators;
+  private final ExecutionContext context;
   private final PhysicalPlan plan;
   private final int correlation;
   private final Subplans.Need need;
@@ -27,8 +29,9 @@ public final class SubqueryLists {
   private Subplans.@Nullable Lists lookedUp;
 
   /** See {@link Subplans#lists}. */
-  public SubqueryLists(Subplans operators, PhysicalPlan plan, int correlation, Subplans.Need need) {
+  public SubqueryLists(Subplans operators, ExecutionContext context, PhysicalPlan plan, int correlation, Subplans.Need need) {
     this.operators = operators;
+    this.context = context;
     this.plan = plan;
     this.correlation = correlation;
     this.need = need;
@@ -38,7 +41,8 @@ public final class SubqueryLists {
    * The lists for a batch of so many outer rows; null if there are none, or the rows are too few.
    */
   public Subplans.@Nullable Lists forBatch(int rowCount) {
-    if (rowCount < Subplans.LISTED_MIN) {
+    if (rowCount < Subplans.LISTED_MIN
+        || (!context.mayReadMore(rowCount) && Plans.scansStorage(plan))) {
       return null;
     }
     if (lookedUp != null && lists != null && !lists.looksUp()) {

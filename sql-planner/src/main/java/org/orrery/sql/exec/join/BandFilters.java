@@ -262,7 +262,7 @@ final class BandFilters {
   }
 
   private boolean isOfLargeTable(int column) {
-    var few = new FewRows(factory.context().access());
+    var few = new FewRows(factory.context());
     return KeySources.ofWholeTables(narrowed, column).stream()
         .map(KeySources.Source::scan)
         .anyMatch(scan -> !(scan instanceof PhysicalPlan.SystemScan) && !few.isSmall(scan));

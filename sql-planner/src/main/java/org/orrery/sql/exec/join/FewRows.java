@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.join;
 
+import org.orrery.sql.exec.ExecutionContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
-import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -35,7 +35,7 @@ import org.orrery.storage.api.schema.TableSchema;
  * @param isShort whether the ranges of a scan, or of all parts of a union, leave few rows
  */
 public record FewRows(
-    TableAccess tables, Predicate<PhysicalPlan> isRare, Predicate<PhysicalPlan> isShort) {
+    ExecutionContext context, Predicate<PhysicalPlan> isRare, Predicate<PhysicalPlan> isShort) {
   /** A table with fewer rows is read as fast as it is asked by an index. */
   static final int SMALL_ROWS = 2 * Batch.ROWS_MAX;
 
@@ -43,26 +43,26 @@ public record FewRows(
   private static final int ENTRIES_A_COUNTED_ROW = 2;
 
   /** Takes each value that an index is asked for to be rare. */
-  public FewRows(TableAccess tables) {
-    this(tables, _ -> true, _ -> false);
+  public FewRows(ExecutionContext context) {
+    this(context, _ -> true, _ -> false);
   }
 
   /** Asks storage whether a value is rare, which costs a look-up: {@code state = 'done'} is not. */
   public static FewRows counted(Operators factory) {
     return new FewRows(
-        factory.context().access(),
+        factory.context(),
         plan -> !(plan instanceof PhysicalPlan.TableScan scan && factory.findsMany(scan)),
         _ -> false);
   }
 
   /** The same guesses, and the rows of a scan or a union are few too if it passes a test. */
   public FewRows or(Predicate<PhysicalPlan> test) {
-    return new FewRows(tables, isRare, isShort.or(test));
+    return new FewRows(context, isRare, isShort.or(test));
   }
 
   /** The same guesses, but the own equalities of some scans, partitions or joins do not count. */
   public FewRows ignoring(List<PhysicalPlan> plans) {
-    return new FewRows(tables, plan -> !plans.contains(plan) && isRare.test(plan), isShort);
+    return new FewRows(context, plan -> !plans.contains(plan) && isRare.test(plan), isShort);
   }
 
   public boolean of(PhysicalPlan plan, List<KeyFilter> filters) {
@@ -114,7 +114,7 @@ public record FewRows(
       return this;
     }
     boolean areRare = isRare.test(append);
-    return new FewRows(tables, _ -> areRare, _ -> false);
+    return new FewRows(context, _ -> areRare, _ -> false);
   }
 
   private boolean of(PhysicalPlan.HashJoin join, JoinFilters filters) {
@@ -223,7 +223,7 @@ public record FewRows(
     }
     long rows = 0;
     for (Split split : splits.all()) {
-      try (ScanCursor blocks = tables.open(request.countingUpTo(entriesMax), split)) {
+      try (ScanCursor blocks = context.access().open(request.countingUpTo(entriesMax), split)) {
         while (rows <= rowsMax && blocks.next()) {
           rows += rowsOfBlock.applyAsInt(blocks);
         }
@@ -281,6 +281,6 @@ public record FewRows(
 
   public boolean isSmall(PhysicalPlan scan) {
     return scan instanceof PhysicalPlan.TableScan table
-        && tables.rowsEstimate(table.table().storageId()) < SMALL_ROWS;
+        && context.rowsOf(table) < SMALL_ROWS;
   }
 }

@@ -8,7 +8,7 @@ import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.storage.api.TableAccess;
+import org.orrery.sql.exec.plan.TableSizes;
 
 /**
  * The tables of one side of a join in which indexes find the partners of a few keys.
@@ -24,10 +24,10 @@ public record IndexedPartners(double rows, int tables) {
   private static final int TABLES_A_LOOKUP = 16;
 
   /** Those of the first key that each of the plan's large tables has an index for. */
-  public static IndexedPartners of(PhysicalPlan plan, List<Integer> keys, TableAccess access) {
+  public static IndexedPartners of(PhysicalPlan plan, List<Integer> keys, TableSizes sizes) {
     for (int key : keys) {
       IndexedPartners found =
-          KeyFilter.suitsJoins(plan.types().get(key)) ? of(plan, key, access) : null;
+          KeyFilter.suitsJoins(plan.types().get(key)) ? of(plan, key, sizes) : null;
       if (found != null && found.rows > 0) {
         return found;
       }
@@ -35,23 +35,23 @@ public record IndexedPartners(double rows, int tables) {
     return NONE;
   }
 
-  private static @Nullable IndexedPartners of(PhysicalPlan plan, int column, TableAccess access) {
+  private static @Nullable IndexedPartners of(PhysicalPlan plan, int column, TableSizes sizes) {
     List<KeySources.Source> sources = KeySources.orComputed(plan, column, true);
     IndexedPartners all = sources.isEmpty() ? null : NONE;
     for (int i = 0; all != null && i < sources.size(); i++) {
-      all = all.plus(ofSource(sources.get(i).scan(), sources.get(i).column(), access));
+      all = all.plus(ofSource(sources.get(i).scan(), sources.get(i).column(), sizes));
     }
     return all;
   }
 
   private static @Nullable IndexedPartners ofSource(
-      PhysicalPlan plan, int column, TableAccess access) {
+      PhysicalPlan plan, int column, TableSizes sizes) {
     PhysicalPlan.Append union =
         plan instanceof PhysicalPlan.Append parts ? parts : Pipelines.inParts(plan, column);
     if (union != null) {
       IndexedPartners all = NONE;
       for (int i = 0; all != null && i < union.inputs().size(); i++) {
-        all = all.plus(of(union.inputs().get(i), column, access));
+        all = all.plus(of(union.inputs().get(i), column, sizes));
       }
       return all;
     }
@@ -65,7 +65,7 @@ public record IndexedPartners(double rows, int tables) {
             && FewRows.isIndexed(scan.table(), stored)
             && (plan.types().get(column) != BuiltinTypes.BPCHAR
                 || scan.indexes().widths().containsKey(stored));
-    double rows = access.rowsEstimate(scan.table().storageId());
+    double rows = sizes.rowsOf(scan);
     // The parent of inheriting tables is often empty, and has none of their indexes.
     return isFound ? new IndexedPartners(rows, 1) : rows == 0 ? NONE : null;
   }

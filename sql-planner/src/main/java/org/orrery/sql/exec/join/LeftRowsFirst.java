@@ -92,7 +92,7 @@ public final class LeftRowsFirst implements Operator {
   }
 
   private static boolean isWorthByKeys(HashJoin join, JoinFilters filters, Operators factory) {
-    var few = new FewRows(factory.context().access());
+    var few = new FewRows(factory.context());
     FewRows counted = FewRows.counted(factory);
     boolean isLeftLookedUp = few.of(join.left(), filters.left());
     return (isLeftLookedUp || isShortRange(join, few, factory))
@@ -112,7 +112,7 @@ public final class LeftRowsFirst implements Operator {
    * value or a short range. The planner's choice stands then.
    */
   private static boolean isRightAsNarrow(HashJoin join, JoinFilters filters, Operators factory) {
-    boolean hasValue = new FewRows(factory.context().access()).of(join.right(), filters.right());
+    boolean hasValue = new FewRows(factory.context()).of(join.right(), filters.right());
     return (hasValue || Plans.has(join.right(), ShortRanges::hasRange))
         && !FewRows.counted(factory).of(join.left(), filters.left())
         && (hasValue || new ShortRanges(factory, KeyFilter.LISTED_MAX).find(join.right()));
@@ -137,11 +137,10 @@ public final class LeftRowsFirst implements Operator {
    */
   private static boolean isShortRange(HashJoin join, FewRows few, Operators factory) {
     if (!Plans.has(join.left(), ShortRanges::hasRange)
-        || (ShortRanges.isWatched(factory) && Pipelines.scan(join.left()) == null)
         || !few.finds(join.right(), join.alternatives().getFirst().right())) {
       return false;
     }
-    long rightRows = Plans.tableRows(join.right(), few.tables());
+    long rightRows = Plans.tableRows(join.right(), few.context());
     long rowsMax = Math.min(KeyFilter.LISTED_MAX, rightRows / RIGHT_ROWS_A_LOOKUP);
     if (rowsMax == KeyFilter.LISTED_MAX && mayTry(join, factory)) {
       // A condition on the right side may keep its table small, but it must be scanned.
@@ -164,7 +163,7 @@ public final class LeftRowsFirst implements Operator {
     return scan != null
         && ShortRanges.hasRange(scan)
         && factory.context().isParallelSafe()
-        && !ShortRanges.isWatched(factory)
+        && factory.context().mayReadMore(0)
         && Plans.isPure(join.left())
         && Pipelines.parallelScan(join.left()) != null;
   }
@@ -173,14 +172,14 @@ public final class LeftRowsFirst implements Operator {
   private static boolean areFrequent(
       PhysicalPlan plan, List<KeyFilter> filters, Operators factory) {
     PhysicalPlan.TableScan scan = Pipelines.scan(plan);
-    if (scan == null || filters.isEmpty() || ShortRanges.isWatched(factory)) {
+    if (scan == null || filters.isEmpty()) {
       return false;
     }
     List<KeyFilter> ofScan = KeyFilter.moved(filters, i -> Pipelines.scanColumn(plan, i));
     return ofScan.size() == filters.size()
-        && !new FewRows(factory.context().access())
+        && !new FewRows(factory.context())
             .hasAtMost(
-                TableScanOperator.splits(scan, factory, KeyFilter.ranges(ofScan, scan)),
+                TableScanOperator.splitsToCount(scan, factory, KeyFilter.ranges(ofScan, scan)),
                 (long) RIGHT_ROWS_A_LOOKUP * Batch.ROWS_MAX);
   }
 
@@ -231,7 +230,7 @@ public final class LeftRowsFirst implements Operator {
             && scan.table().partitioning() == null
         ? Math.min(
             KeyFilter.GIVEN_MAX,
-            (long) factory.context().access().rowsEstimate(scan.table().storageId())
+            (long) factory.context().rowsOf(scan)
                 / RIGHT_ROWS_A_LEFT_ROW)
         : 0;
   }

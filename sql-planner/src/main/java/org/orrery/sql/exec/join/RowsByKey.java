@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.join;
 
+import org.orrery.sql.exec.plan.TableSizes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -116,7 +117,7 @@ public final class RowsByKey implements Subplans.Keyed {
       return;
     }
     isWeighed = true;
-    TableAccess tables = factory.context().hasTables() ? factory.context().access() : null;
+    TableSizes tables = factory.context().hasTables() ? factory.context() : null;
     boolean isCollected = collects(plan.all());
     rowsARun = Plans.rowsARun(plan.each(), plan.rowsRead(), tables);
     cost =
@@ -125,9 +126,7 @@ public final class RowsByKey implements Subplans.Keyed {
             + (tables == null ? 0 : SearchCosts.ofAll(plan.each(), tables));
     isSearched = !SearchCosts.needsNoSearch(plan.each());
     isListing = plan.isListable() || (isSearched && isCollected);
-    // A serializable transaction would count all rows as read.
-    isHopeless =
-        factory.context().snapshot().watch() != null || !factory.keepsScanValues(plan.each());
+    isHopeless = !factory.keepsScanValues(plan.each());
   }
 
   /** Whether a plan has an aggregate that takes each value in its turn, or builds JSON. */
@@ -156,7 +155,7 @@ public final class RowsByKey implements Subplans.Keyed {
       return isRead;
     }
     weigh();
-    if (!isRead && !isHopeless && (isUrged || isDue())) {
+    if (!isRead && !isHopeless && (isUrged || isDue()) && factory.context().mayReadMore((int) count)) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -227,7 +226,7 @@ public final class RowsByKey implements Subplans.Keyed {
     }
     haveKeysRepeated = asked < count;
     Subplans.Lists serving = isRead || lists == null ? null : lists.lookingUp(count);
-    boolean mayList = isListing && count >= Subplans.LISTED_MIN && serving == null;
+    boolean mayList = isListing && count >= Subplans.LISTED_MIN && serving == null && factory.context().mayReadMore(asked);
 
     boolean isReady =
         isReady(

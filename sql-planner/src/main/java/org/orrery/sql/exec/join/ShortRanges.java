@@ -40,7 +40,7 @@ public record ShortRanges(Operators factory, long rowsMax) {
   /** Whether short ranges, and look-ups of their rows' partners, find all rows of a plan. */
   public boolean find(PhysicalPlan plan) {
     return new FewRows(
-            factory.context().access(),
+            factory.context(),
             PhysicalPlan.HashJoin.class::isInstance,
             each -> mayCount(each) && of(each))
         .of(plan, List.of());
@@ -49,14 +49,8 @@ public record ShortRanges(Operators factory, long rowsMax) {
   /** Each run of a subquery would count anew, and a bound's subquery may fail. */
   private boolean mayCount(PhysicalPlan plan) {
     return factory.context().isParallelSafe()
-        && !isWatched(factory)
         && !Plans.readsAround(plan)
         && !Plans.hasSubqueries(plan);
-  }
-
-  /** Whether the transaction is serializable, and would take counted rows for read ones. */
-  static boolean isWatched(Operators factory) {
-    return factory.context().snapshot().watch() != null;
   }
 
   /** Whether a scan bounds an indexed column, or partitions are chosen by their key. */
@@ -79,7 +73,7 @@ public record ShortRanges(Operators factory, long rowsMax) {
           rowsInRanges(Plans.inputs(plan).getFirst(), most);
       case PhysicalPlan.TableScan scan when hasRange(scan) -> count(scan, most);
       case PhysicalPlan.Append union
-          when !isWatched(factory) && Plans.has(union, ShortRanges::hasRange) -> {
+          when Plans.has(union, ShortRanges::hasRange) -> {
         List<Integer> chosen = factory.chosen(union);
         long rows = chosen.size() > COUNTED_PARTS_MAX ? MANY : 0;
         for (int i = 0; i < chosen.size() && rows <= most; i++) {
@@ -94,9 +88,9 @@ public record ShortRanges(Operators factory, long rowsMax) {
   }
 
   private long count(PhysicalPlan.TableScan scan, long most) {
-    ScanSplits splits = TableScanOperator.splits(scan, factory);
+    ScanSplits splits = TableScanOperator.splitsToCount(scan, factory, List.of());
     return splits.all().size() <= COUNTED_CHUNKS_MAX
-        ? new FewRows(factory.context().access()).count(splits, most)
+        ? new FewRows(factory.context()).count(splits, most)
         : MANY;
   }
 }

@@ -105,7 +105,7 @@ final class ListedTables {
         new ListPlan(
             rows,
             rows,
-            isSearched ? context.access().rowsEstimate(scan.table().storageId()) : 0,
+            isSearched ? context.rowsOf(scan) : 0,
             operators ->
                 operators.filter(
                     new LookedUpLists(alone, keys, whole, operators),
@@ -211,7 +211,7 @@ final class ListedTables {
       return planner.isCompound() && rows <= ListPlanner.ROWS_MAX ? Math.max(2, rows) : -1;
     }
 
-    boolean isSmall = new FewRows(context.access()).isSmall(scan);
+    boolean isSmall = new FewRows(context).isSmall(scan);
     List<Integer> columns = Each.mapped(keys, key -> scan.columns().get(key.column()));
 
     // Storage knows the first rows of a hypertable's series, but not those of a time.
@@ -233,8 +233,7 @@ final class ListedTables {
       rowsAKey /=
           Math.max(
               1,
-              context
-                  .session(ColumnSamples.class)
+              ColumnSamples.of(context)
                   .valueCount(table, columns.get(i), scan.types().get(keys.get(i).column())));
     }
     return rowsAKey <= rowsMax(scan, rows, demand) ? Math.max(2, rowsAKey) : -1;
@@ -246,7 +245,7 @@ final class ListedTables {
 
   /** Whether a single run would have to search as many rows as a slice does. */
   private boolean maySearch(TableScan scan, ListDemand demand) {
-    return new FewRows(planner.factory().context().access()).isSmall(scan)
+    return new FewRows(planner.factory().context()).isSmall(scan)
         || (planner.isCompound()
             && (scan.table().partitioning() == null || !demand.mayEndEarly())
             && scan.indexes().optional().isEmpty()
@@ -292,7 +291,7 @@ final class ListedTables {
         || Plans.isRecursive(plan)) {
       return null;
     }
-    var few = new FewRows(factory.context().access());
+    var few = new FewRows(factory.context());
     List<WantedKey> keys = demand.keys();
     boolean isByExpression = Each.any(keys, key -> few.isKept(plan, key.column()));
     boolean isWhole =
@@ -300,7 +299,7 @@ final class ListedTables {
             ? hasOneRow(plan)
             : plan instanceof PhysicalPlan.Spool
                 || (!(plan instanceof TableScan)
-                    && Plans.tableRows(plan, factory.context().access()) <= WHOLE_ROWS_MAX
+                    && Plans.tableRows(plan, factory.context()) <= WHOLE_ROWS_MAX
                     && !few.finds(plan, Each.mapped(keys, WantedKey::column)));
     if (!isByExpression && !isWhole) {
       return null;

@@ -57,9 +57,7 @@ public final class ShortLists implements Subplans.Lists {
       Subplans.Need need,
       IdentityHashMap<PhysicalPlan, KeptScan> kept,
       Operators factory) {
-    if (factory.context().measures() != null
-        // A serializable transaction would count other rows as read.
-        || (factory.context().snapshot().watch() != null && Plans.scansStorage(plan))) {
+    if (factory.context().measures() != null) {
       return null;
     }
     var planner = new ListPlanner(plan, kept, factory);

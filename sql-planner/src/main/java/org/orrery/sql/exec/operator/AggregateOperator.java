@@ -283,7 +283,7 @@ final class AggregateOperator implements Operator, PartReader<GroupingSets> {
     if (isForNoOuterRow
         && (hasDistinct || !plan.keys().isEmpty())
         && factory.context().hasTables()) {
-      long rows = Plans.tableRows(plan.input(), factory.context().access());
+      long rows = Plans.tableRows(plan.input(), factory.context());
       inputRows = () -> rows;
     }
   }

@@ -125,7 +125,7 @@ final class DeepPage implements Operator {
     return !sources.isEmpty()
         && (Each.all(sources, DeepPage::isIndexed)
             || needed * SCANNED_A_SORTED_ROW
-                >= Plans.tableRows(sort.input(), factory.context().access()));
+                >= Plans.tableRows(sort.input(), factory.context()));
   }
 
   private static boolean isIndexed(KeySources.Source source) {

@@ -71,7 +71,7 @@ final class FirstRanks {
     return context.isParallelSafe()
         || (context.hasTables()
             && Plans.isClosed(window)
-            && Plans.tableRows(window, context.access()) >= SharedInput.LARGE_ROWS_MIN);
+            && Plans.tableRows(window, context) >= SharedInput.LARGE_ROWS_MIN);
   }
 
   private Operator rowsOf(PhysicalPlan plan) {
@@ -263,7 +263,7 @@ final class FirstRanks {
           groups(window),
           window.order().getFirst(),
           count,
-          context.hasTables() ? Plans.tableRows(window.input(), context.access()) : 0,
+          context.hasTables() ? Plans.tableRows(window.input(), context) : 0,
           context);
     }
   }

@@ -226,7 +226,7 @@ final class FirstRowsJoined {
     return isOfSubquery
         ? SearchCosts.isLookedUp(plan)
         : SearchCosts.readsOnly(
-            plan, scan -> new FewRows(factory.context().access()).of(scan, List.of()));
+            plan, scan -> new FewRows(factory.context()).of(scan, List.of()));
   }
 
   private PhysicalPlan firstOf(PhysicalPlan table, List<SortKey> keys) {

@@ -176,7 +176,7 @@ final class JoinInRounds implements Operator {
 
   private static IndexedPartners partners(HashJoin join, OperatorFactory factory) {
     List<Integer> keys = join.alternatives().getFirst().right();
-    return IndexedPartners.of(join.right(), keys, factory.context().access());
+    return IndexedPartners.of(join.right(), keys, factory.context());
   }
 
   /** The rows of a cursor, which may read few or all. */

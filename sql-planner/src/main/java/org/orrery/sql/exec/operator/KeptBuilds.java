@@ -145,7 +145,8 @@ final class KeptBuilds {
       known.cost = Math.min(known.cost, cost(known.steady.right(), true, counted));
     }
     double scanned = (double) (context.scannedRows() - known.scannedAtFirstRun);
-    if (known.runCount * ROWS_A_RUN + scanned / SCANNED_A_HASHED_ROW < known.cost) {
+    if (known.runCount * ROWS_A_RUN + scanned / SCANNED_A_HASHED_ROW < known.cost
+        || !context.mayReadMore(0)) {
       return null;
     }
     known.cost = NEVER;
@@ -154,8 +155,7 @@ final class KeptBuilds {
 
   private void weigh(HashJoin join, Known known) {
     boolean isRightSteady = Plans.isClosed(join.right());
-    // A serializable transaction would count all rows as read.
-    if (isRightSteady == Plans.isClosed(join.left()) || context.snapshot().watch() != null) {
+    if (isRightSteady == Plans.isClosed(join.left())) {
       return;
     }
     HashJoin steady = isRightSteady ? join : TurnedJoins.of(join);
@@ -214,7 +214,7 @@ final class KeptBuilds {
 
   /** A table's rows, unless storage finds only a few for the scan's own bounds. */
   private double rowsRead(PhysicalPlan.TableScan scan, long counted) {
-    double rows = context.access().rowsEstimate(scan.table().storageId());
+    double rows = context.rowsOf(scan);
     // Below a loop of the plan, bounds may read a left row, and there is none yet.
     if (rows <= counted || Plans.readsAround(scan) || Plans.hasSubqueries(scan)) {
       return rows;

@@ -34,10 +34,6 @@ final class ListedKeys {
       boolean maySearch,
       Predicate<Batch> reader,
       OperatorFactory factory) {
-    // A serializable transaction would count other rows as read.
-    if (factory.context().snapshot().watch() != null) {
-      return false;
-    }
     List<SqlType> types = plan.types();
     var filters = new ArrayList<KeyFilter>();
     for (int key = 0; key < keys.length; key++) {
@@ -45,7 +41,7 @@ final class ListedKeys {
         filters.add(KeyFilter.ofRows(key, types.get(key), keys[key], selection, count));
       }
     }
-    return (new FewRows(factory.context().access()).of(plan, filters)
+    return (new FewRows(factory.context()).of(plan, filters)
             || (maySearch && filters.stream().anyMatch(each -> isTestedByScans(plan, each))))
         // A user's function may raise any error for a row that no outer row would reach.
         && !Plans.hasExpression(plan, Exprs::runsStatements)

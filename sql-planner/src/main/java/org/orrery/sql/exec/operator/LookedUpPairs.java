@@ -50,7 +50,7 @@ final class LookedUpPairs implements AutoCloseable {
     long rowsMax =
         Pipelines.scan(join.left()) == null
             ? KeyFilter.LISTED_MAX
-            : (long) factory.context().access().rowsEstimate(right.table().storageId());
+            : (long) factory.context().rowsOf(right);
     return FewRows.counted(factory)
         .or(plan -> factory.findsAtMost(plan, rowsMax))
         .of(join.left(), filters);

@@ -153,7 +153,7 @@ public final class OperatorFactory implements Portioning.Factory {
             plan,
             node ->
                 node instanceof PhysicalPlan.TableScan scan
-                    && context.access().rowsEstimate(scan.table().storageId()) >= rows);
+                    && context.rowsOf(scan) >= rows);
   }
 
   /** What a scan reads, of rows that are in further ranges too, or that a top-N may skip. */
@@ -363,19 +363,16 @@ public final class OperatorFactory implements Portioning.Factory {
   @Override
   public boolean findsAtMost(PhysicalPlan plan, long rowsMax) {
     PhysicalPlan.TableScan scan = Pipelines.scan(plan);
-    // A serializable transaction would count the rows as read.
     return scan != null
         && !scan.bounds().isEmpty()
-        && context.snapshot().watch() == null
-        && new FewRows(context.access()).hasAtMost(TableScanOperator.splits(scan, this), rowsMax);
+        && new FewRows(context).hasAtMost(TableScanOperator.splitsToCount(scan, this, List.of()), rowsMax);
   }
 
   @Override
   public synchronized boolean findsMany(PhysicalPlan.TableScan scan) {
     if (pieces != null
         || scan.isByKey()
-        || context.snapshot().watch() != null
-        || context.access().rowsEstimate(scan.table().storageId()) <= KeyFilter.LISTED_MAX) {
+        || context.rowsOf(scan) <= KeyFilter.LISTED_MAX) {
       return false;
     }
     counted = counted == null ? new IdentityHashMap<>(1) : counted;

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.operator;
 
+import org.orrery.sql.exec.plan.TableSizes;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -102,7 +103,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     if (bound == null || scan == null || !bound.isOfLongs() || !mayGuess(scan)) {
       return null;
     }
-    TableAccess tables = factory.context().access();
+    TableSizes tables = factory.context();
     long joinedRows = Plans.tableRows(sort.input(), tables) - Plans.tableRows(scan, tables);
     ScanSplits splits = TableScanOperator.splits(scan, factory, List.of(), bound);
     ScanRequest request = splits.request();
@@ -113,7 +114,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     }
     return reaching(
         bound.isTimeColumn()
-            ? EndTimes.of(request, best, bound.isDescending(), rowsWanted, tables)
+            ? EndTimes.of(request, best, bound.isDescending(), rowsWanted, factory.context().access())
             : LastBlocks.guesses(request, best.getFirst(), bound, rowsWanted, factory));
   }
 
@@ -135,7 +136,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     return null;
   }
 
-  /** Each try would repeat a look-up. A serializable transaction would count all rows as read. */
+  /** Each try would repeat a look-up. */
   private boolean mayGuess(PhysicalPlan.TableScan scan) {
     ExecutionContext context = factory.context();
     return context.hasTables()
@@ -144,7 +145,7 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
         && factory.readsTableOf(LastBlocks.ROWS_MIN, scan)
         && scan.indexes().firstOf() == null
         && scan.indexes().asked().terms().isEmpty()
-        && context.snapshot().watch() == null
+        && (context.mayReadMore(0) || Pipelines.scan(sort.input()) != null)
         && (scan.filter() == null || Exprs.isRepeatableInRun(scan.filter()))
         && Plans.isPure(sort.input())
         && JoinedSizes.readsOnlyTables(sort);

@@ -340,8 +340,8 @@ final class PreparedJoins implements AutoCloseable {
     long rows =
         KEPT_ROWS_MIN
             + RIGHT_ROWS_A_LEFT_ROW_MAX
-                * (long) context.access().rowsEstimate(left.table().storageId());
-    return context.access().rowsEstimate(right.table().storageId()) > 2.0 * rows
+                * (long) context.rowsOf(left);
+    return context.rowsOf(right) > 2.0 * rows
             && TurnedJoins.isPlain(join)
         ? rows
         : Long.MAX_VALUE;

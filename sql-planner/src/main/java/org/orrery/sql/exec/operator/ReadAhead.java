@@ -101,7 +101,7 @@ final class ReadAhead implements Operator {
         && !scan.isByKey()
         && factory.unfinished() == null
         && !factory.portioning.isOfPortion()
-        && context.access().rowsEstimate(scan.table().storageId()) > TABLE_ROWS_MIN
+        && context.rowsOf(scan) > TABLE_ROWS_MIN
         && Each.all(Pipelines.links(plan), link -> isShared(link, factory));
   }
 

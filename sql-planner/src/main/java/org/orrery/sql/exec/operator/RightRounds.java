@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.operator;
 
+import org.orrery.sql.exec.plan.TableSizes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -98,7 +99,7 @@ final class RightRounds implements Operator {
   }
 
   private static boolean isIndexedBothWays(HashJoin join, OperatorFactory factory) {
-    var few = new FewRows(factory.context().access());
+    var few = new FewRows(factory.context());
     HashJoin.Keys keys = join.alternatives().getFirst();
     return join.alternatives().size() == 1
         && few.finds(join.left(), keys.left())
@@ -138,17 +139,17 @@ final class RightRounds implements Operator {
     if (!factory.context().hasTables() || readsHypertable(join.left())) {
       return IndexedPartners.NONE;
     }
-    TableAccess access = factory.context().access();
+    TableSizes sizes = factory.context();
     if (join.ifFew() instanceof FewOuterRows.Paired few
         && !few.isOfLeft()
         && join.left() instanceof PhysicalPlan.TableScan scan) {
-      return new IndexedPartners(access.rowsEstimate(scan.table().storageId()), 1);
+      return new IndexedPartners(sizes.rowsOf(scan), 1);
     }
     List<Integer> keys = join.alternatives().getFirst().left();
     // A plain inner join gives rows while it reads, so rounds pay only if they are likely to serve.
     boolean mayPay = join.kind() != JoinKind.INNER || (join.residual() == null && keys.size() == 1);
     return mayPay && !join.nullsMatch() && join.alternatives().size() == 1
-        ? IndexedPartners.of(join.left(), keys, access)
+        ? IndexedPartners.of(join.left(), keys, sizes)
         : IndexedPartners.NONE;
   }
 

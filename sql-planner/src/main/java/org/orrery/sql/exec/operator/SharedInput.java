@@ -479,7 +479,7 @@ final class SharedInput implements PortionSource, SpreadInput {
   /** Null unless few keys are wanted: storage may know the first rows of all keys. */
   private @Nullable Chain distinctOn(PhysicalPlan.DistinctOn first, List<KeyFilter> filters) {
     List<KeyFilter> ofKeys = KeyFilter.moved(filters, i -> KeySources.key(first, i));
-    if (new FewRows(factory.context().access()).of(first.input(), ofKeys)) {
+    if (new FewRows(factory.context()).of(first.input(), ofKeys)) {
       return new Chain(
           () ->
               new DistinctOnOperator(

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.operator;
 
+import org.orrery.sql.exec.plan.TableSizes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -165,10 +166,10 @@ final class TopByKeys implements Operator {
     if (JoinedSizes.areBestChunksEnough(sort, factory)) {
       return null;
     }
-    long tableRows = Plans.tableRows(input, few.tables());
+    long tableRows = Plans.tableRows(input, few.context());
     long keysMax = Math.min(valuesMax(rows), tableRows / TABLE_ROWS_A_KEY);
     long repeatingMax = Math.min(REPEATING_ROWS_MAX, tableRows / TABLE_ROWS_A_KEY);
-    if (new FewRows(few.tables()).ignoring(ordered).of(input, List.of())) {
+    if (new FewRows(few.context()).ignoring(ordered).of(input, List.of())) {
       keysMax = Math.min(keysMax, Math.max(KEYS_BESIDE_INDEX_MAX, 2L * rows));
       repeatingMax = keysMax;
     }
@@ -309,7 +310,7 @@ final class TopByKeys implements Operator {
    * likely, or has not proved true.
    */
   private @Nullable RowStore byFewestKeys(long usualCount) {
-    TableAccess tables = factory.context().access();
+    TableSizes tables = factory.context();
     double pairs =
         runsOnce && sources.size() == 1 ? JoinedSizes.pairedRows(sort.input(), tables) : 0;
     double keys = JoinedSizes.pairedRows(sources.getFirst().scan(), tables);
@@ -357,7 +358,7 @@ final class TopByKeys implements Operator {
           count * Math.max(GROWTH_MIN, GROWTH_MIN * (long) rowsWanted / (rows.rowCount() + 1));
       // Short look-ups cost little, as when others have taken the first jobs of a queue.
       if (count < SHORT_KEYS_MAX
-          && new FewRows(factory.context().access()).of(sort.input(), filters)) {
+          && new FewRows(factory.context()).of(sort.input(), filters)) {
         more = Math.min(more, count * SHORT_GROWTH);
       } else {
         rounds++;
@@ -400,7 +401,7 @@ final class TopByKeys implements Operator {
         || !(others.getFirst().scan() instanceof PhysicalPlan.TableScan scan)
         || scan.filter() != null
         || scan.table().partitioning() != null
-        || !isOrdered(others.getFirst(), sort, new FewRows(factory.context().access()))) {
+        || !isOrdered(others.getFirst(), sort, new FewRows(factory.context()))) {
       return null;
     }
     try (var partner = new TopByKeys(sort, rowsWanted, factory, others, null, keysMax)) {
@@ -640,7 +641,7 @@ final class TopByKeys implements Operator {
     if (!runsOnce) {
       return false;
     }
-    return JoinedSizes.isSlight(source, sort.input(), factory.context().access())
+    return JoinedSizes.isSlight(source, sort.input(), factory.context())
         || Plans.has(
             sort.input(),
             node ->
@@ -657,7 +658,7 @@ final class TopByKeys implements Operator {
   private boolean isSortedAtOnce(PhysicalPlan.Sort ofScan) {
     PhysicalPlan scan = ofScan.input();
     return scan instanceof PhysicalPlan.Append
-        || new FewRows(factory.context().access()).isSmall(scan)
+        || new FewRows(factory.context()).isSmall(scan)
         || (scan instanceof PhysicalPlan.TableScan table
             && table.table().partitioning() != null
             && FewRows.isIndexed(

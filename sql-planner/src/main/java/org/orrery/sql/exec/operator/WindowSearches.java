@@ -159,7 +159,7 @@ final class WindowSearches {
       this.order = order;
       this.rowsWanted = rowsWanted;
       this.whole = whole;
-      this.tableRows = Plans.tableRows(plan, context.access());
+      this.tableRows = Plans.tableRows(plan, context);
       while (rowCount < ROWS_A_WANTED_ROW * rowsWanted) {
         rowCount *= GROWTH;
       }

@@ -15,7 +15,6 @@ import org.orrery.data.type.Oids;
 import org.orrery.sql.function.FunctionDef;
 import org.orrery.sql.function.FunctionDef.Volatility;
 import org.orrery.storage.api.RowLock;
-import org.orrery.storage.api.TableAccess;
 
 /** Walks over plans. */
 public final class Plans {
@@ -245,15 +244,15 @@ public final class Plans {
    *
    * @param rowsOfAll how many rows the plan reads for all outer rows together
    */
-  public static double rowsARun(PhysicalPlan plan, double rowsOfAll, @Nullable TableAccess tables) {
+  public static double rowsARun(PhysicalPlan plan, double rowsOfAll, @Nullable TableSizes sizes) {
     var rows = new double[] {ROWS_A_LOOKUP * branchesARun(plan)};
     visit(
         plan,
         node -> {
           if (node instanceof PhysicalPlan.TableScan scan && scan.indexes().ofBounds() == 0) {
             double ofSearch =
-                tables != null && isSearched(scan)
-                    ? Math.min(rowsOfAll, (double) tableRows(plan, tables)) / SEARCHES_A_TABLE
+                sizes != null && isSearched(scan)
+                    ? Math.min(rowsOfAll, (double) tableRows(plan, sizes)) / SEARCHES_A_TABLE
                     : 0;
             rows[0] = Math.max(rows[0], Math.max(ROWS_A_SCAN, ofSearch));
           }
@@ -380,13 +379,13 @@ public final class Plans {
   }
 
   /** The rows of all tables that a plan or its subqueries read. */
-  public static long tableRows(PhysicalPlan plan, TableAccess tables) {
+  public static long tableRows(PhysicalPlan plan, TableSizes sizes) {
     var rows = new double[1];
     visit(
         plan,
         node -> {
           if (node instanceof PhysicalPlan.TableScan scan) {
-            rows[0] += tables.rowsEstimate(scan.table().storageId());
+            rows[0] += sizes.rowsOf(scan);
           }
         });
     return (long) rows[0];

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
-import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**
@@ -25,7 +24,7 @@ public final class SearchCosts {
    *
    * @param run the plan for one outer row
    */
-  public static double ofAll(PhysicalPlan run, TableAccess tables) {
+  public static double ofAll(PhysicalPlan run, TableSizes sizes) {
     if (!needsNoSearch(run)) {
       return 0;
     }
@@ -43,7 +42,7 @@ public final class SearchCosts {
           hasLeadingBound(scan, false)
               || scan.indexes().ofPartial() != 0
               || !scan.indexes().asked().equals(ScanIndexes.NONE.asked());
-      rows += isNarrowed ? 0 : tables.rowsEstimate(scan.table().storageId());
+      rows += isNarrowed ? 0 : sizes.rowsOf(scan);
     }
     return rows / REJECTED_A_KEPT_ROW;
   }

@@ -125,7 +125,7 @@ public final class Portioning {
     }
     ScanSpread spread = context.session(ScanSpread.class);
     long portionRows = spread.portionRows();
-    if (portionRows == 0 || context.access().rowsEstimate(scan.table().storageId()) < portionRows) {
+    if (portionRows == 0 || context.rowsOf(scan) < portionRows) {
       uncut = scan;
       return null;
     }

@@ -78,7 +78,7 @@ final class Contenders {
       keys.forEach(key -> others.remove(/* element */ scan.columns().get(key.column())));
       hasLongStrings =
           context.hasTables()
-              && context.session(ColumnSamples.class).width(scan.table(), others)
+              && ColumnSamples.of(context).width(scan.table(), others)
                   >= STRING_BYTES_MIN;
     }
     return hasLongStrings;

@@ -54,7 +54,7 @@ public record KeyTuples(RowStore rows, int column) {
     }
     int rowCount = requireNonNull(best.getFirst().tuples()).rows.rowCount();
     return combinations <= 2.0 * rowCount
-            || rowCount > context.access().rowsEstimate(scan.table().storageId()) / ROWS_A_SEARCH
+            || rowCount > context.rowsOf(scan) / ROWS_A_SEARCH
         ? scan
         : scan.withIndexes(scan.indexes().inOneOf(branches(scan, best, rowCount)));
   }

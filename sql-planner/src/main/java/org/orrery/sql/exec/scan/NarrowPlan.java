@@ -82,7 +82,7 @@ public record NarrowPlan(PhysicalPlan plan, double wideRows) {
   }
 
   private static double rows(TableScan scan, ExecutionContext context) {
-    return context.access().rowsEstimate(scan.table().storageId());
+    return context.rowsOf(scan);
   }
 
   /** The narrow form of a plan that {@link #maySuit}; null when it would save little. */

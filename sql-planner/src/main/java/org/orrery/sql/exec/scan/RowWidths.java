@@ -54,6 +54,6 @@ public final class RowWidths {
 
   /** As how many narrow rows the strings count that a scan reads of a row. */
   public static double of(TableScan scan, ExecutionContext context) {
-    return context.session(ColumnSamples.class).width(scan.table(), scan.columns()) / BYTES_A_ROW;
+    return ColumnSamples.of(context).width(scan.table(), scan.columns()) / BYTES_A_ROW;
   }
 }

@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.scan;
 
+import org.orrery.storage.api.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -139,6 +140,23 @@ public final class TableScanOperator implements Operator {
   /** Splits for rows that are in further ranges too. */
   public static ScanSplits splits(
       PhysicalPlan.TableScan scan, Operators factory, List<ScanRequest.ColumnRange> further) {
+    return splitsAt(factory.context().snapshotOfScan(), scan, factory, further);
+  }
+
+  /**
+   * The same for counting rows in order to choose a way. A serializable transaction does not note
+   * them as read, so they must not reach the answer.
+   */
+  public static ScanSplits splitsToCount(
+      PhysicalPlan.TableScan scan, Operators factory, List<ScanRequest.ColumnRange> further) {
+    return splitsAt(factory.context().snapshot().unwatched(), scan, factory, further);
+  }
+
+  private static ScanSplits splitsAt(
+      Snapshot snapshot,
+      PhysicalPlan.TableScan scan,
+      Operators factory,
+      List<ScanRequest.ColumnRange> further) {
     var failures = new ArrayList<ScanBounds.Failure>(0);
     List<ScanRequest.ColumnRange> ranges =
         SettledConditions.admitNoRow(scan.filter(), factory.expressions())
@@ -168,7 +186,7 @@ public final class TableScanOperator implements Operator {
         new ScanRequest(
             scan.table(),
             columns,
-            factory.context().snapshot(),
+            snapshot,
             ranges,
             scan.chunks(),
             terms,

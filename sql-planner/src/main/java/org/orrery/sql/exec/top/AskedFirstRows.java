@@ -155,8 +155,8 @@ public final class AskedFirstRows {
       return true;
     }
     SqlType type = scan.columnTypes().get(key);
-    double keys = context.session(ColumnSamples.class).valueCount(scan.table(), column, type);
-    double rows = context.access().rowsEstimate(scan.table().storageId());
+    double keys = ColumnSamples.of(context).valueCount(scan.table(), column, type);
+    double rows = context.rowsOf(scan);
     return keys == 0 || rows <= keys * LOOKED_UP_ROWS_A_KEY * SearchCosts.REJECTED_A_KEPT_ROW;
   }
 
@@ -220,7 +220,7 @@ public final class AskedFirstRows {
   private boolean lookUp(FirstRowByKey target, Missing missing) {
     ExecutionContext context = factory.context();
     if (rowsSearched
-        > Plans.SEARCHES_A_TABLE * context.access().rowsEstimate(scan.table().storageId())) {
+        > Plans.SEARCHES_A_TABLE * context.rowsOf(scan)) {
       hasAll = true;
       rowsLeft = Long.MAX_VALUE;
       return read(target, TableScanOperator.splits(scan, factory), null);

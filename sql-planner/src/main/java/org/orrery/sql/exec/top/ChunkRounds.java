@@ -1,5 +1,6 @@
 package org.orrery.sql.exec.top;
 
+import org.orrery.sql.exec.plan.TableSizes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -81,14 +82,14 @@ public final class ChunkRounds implements Operator {
 
   private static List<Long> cuts(
       PhysicalPlan.Sort sort, PhysicalPlan.TableScan scan, long roundRows, Operators factory) {
-    TableAccess access = factory.context().access();
-    double rows = access.rowsEstimate(scan.table().storageId());
+    TableSizes sizes = factory.context();
+    double rows = sizes.rowsOf(scan);
     if (rows < 2 * roundRows || scan.indexes().firstOf() != null || !Plans.isRepeatable(sort)) {
       return List.of();
     }
     ScanSplits splits = TableScanOperator.splits(scan, factory);
     // Each round reads the other tables anew.
-    return splits.roughRows() < 2 * roundRows || Plans.tableRows(sort, access) - rows > roundRows
+    return splits.roughRows() < 2 * roundRows || Plans.tableRows(sort, sizes) - rows > roundRows
         ? List.of()
         : splits.betweenChunks(roundRows);
   }

@@ -60,7 +60,7 @@ public final class JoinedParts {
   /** The rows of the table at the bottom of a plan's first inputs. */
   public static double rowCount(PhysicalPlan plan, Operators factory) {
     var scan = (PhysicalPlan.TableScan) Pipelines.links(plan).getLast();
-    return factory.context().access().rowsEstimate(scan.table().storageId());
+    return factory.context().rowsOf(scan);
   }
 
   /** The plan above the union, over one part instead. */

@@ -9,7 +9,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TopBound;
-import org.orrery.storage.api.TableAccess;
+import org.orrery.sql.exec.plan.TableSizes;
 
 /** What the sizes of a plan's tables tell about the best way to its first rows in an order. */
 public final class JoinedSizes {
@@ -19,35 +19,35 @@ public final class JoinedSizes {
   private JoinedSizes() {}
 
   /** Whether sorting one table of a plan costs little beside joining it with the others. */
-  public static boolean isSlight(PhysicalPlan table, PhysicalPlan plan, TableAccess tables) {
-    return JOINED_A_SORTED_ROW * Plans.tableRows(table, tables) <= unboundedRows(plan, tables)
+  public static boolean isSlight(PhysicalPlan table, PhysicalPlan plan, TableSizes sizes) {
+    return JOINED_A_SORTED_ROW * Plans.tableRows(table, sizes) <= unboundedRows(plan, sizes)
         && !Plans.hasExpression(table, Exprs::isCostlyCall);
   }
 
   /** The rows of the joined tables that no index narrows. */
-  private static double unboundedRows(PhysicalPlan plan, TableAccess tables) {
+  private static double unboundedRows(PhysicalPlan plan, TableSizes sizes) {
     if (plan instanceof PhysicalPlan.TableScan scan) {
       return ShortRanges.hasRange(scan) || FewRows.asksForValues(scan)
           ? 0
-          : tables.rowsEstimate(scan.table().storageId());
+          : sizes.rowsOf(scan);
     }
     return plan instanceof PhysicalPlan.Limit || plan instanceof PhysicalPlan.Spool
         ? 0
-        : Plans.inputs(plan).stream().mapToDouble(input -> unboundedRows(input, tables)).sum();
+        : Plans.inputs(plan).stream().mapToDouble(input -> unboundedRows(input, sizes)).sum();
   }
 
   /** The rows of the largest table whose rows each come out of a plan's joins; else 0. */
-  public static double pairedRows(PhysicalPlan plan, TableAccess tables) {
+  public static double pairedRows(PhysicalPlan plan, TableSizes sizes) {
     return switch (plan) {
-      case PhysicalPlan.TableScan scan -> tables.rowsEstimate(scan.table().storageId());
+      case PhysicalPlan.TableScan scan -> sizes.rowsOf(scan);
       case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.NestedLoop _ ->
-          pairedRows(Plans.inputs(plan).getFirst(), tables);
+          pairedRows(Plans.inputs(plan).getFirst(), sizes);
       case PhysicalPlan.Append union ->
-          union.inputs().stream().mapToDouble(part -> pairedRows(part, tables)).sum();
+          union.inputs().stream().mapToDouble(part -> pairedRows(part, sizes)).sum();
       case PhysicalPlan.HashJoin join when join.kind().givesPairs() ->
-          Math.max(pairedRows(join.left(), tables), pairedRows(join.right(), tables));
+          Math.max(pairedRows(join.left(), sizes), pairedRows(join.right(), sizes));
       case PhysicalPlan.HashJoin join ->
-          pairedRows(join.kind().givesLeft() ? join.left() : join.right(), tables);
+          pairedRows(join.kind().givesLeft() ? join.left() : join.right(), sizes);
       default -> 0;
     };
   }

@@ -66,9 +66,9 @@ public final class NearestRows implements Operator {
     if (around == null || !Pipelines.mayReadAgain(sort.input())) {
       return null;
     }
-    var few = new FewRows(factory.context().access());
+    var few = new FewRows(factory.context());
     double share =
-        (double) rowsWanted / few.tables().rowsEstimate(around.scan().table().storageId());
+        (double) rowsWanted / few.context().rowsOf(around.scan());
     return few.isSmall(around.scan())
             || few.of(around.scan(), List.of())
             || share * TABLE_ROWS_A_ROW > 1

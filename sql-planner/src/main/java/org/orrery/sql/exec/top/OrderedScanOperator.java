@@ -234,16 +234,15 @@ public final class OrderedScanOperator implements Operator {
 
   /**
    * Whether indexes of terms find fewer rows than an order would pass until it has the needed ones.
-   * A serializable transaction would take the counted rows for read ones.
    */
   private static boolean termsFindFew(ScanSplits splits, long rowsNeeded, Operators factory) {
     List<TermCondition> terms = Objects.requireNonNull(splits.request()).lookups().terms();
-    if (terms.isEmpty() || factory.context().snapshot().watch() != null) {
+    if (terms.isEmpty()) {
       return false;
     }
     int gain = Each.all(terms, each -> each.proof() != 0) ? PROVED_ROWS_A_TEST : 1;
     long rowsMax = (long) Math.sqrt((double) gain * rowsNeeded * splits.roughRows());
-    return new FewRows(factory.context().access()).hasAtMost(splits, rowsMax);
+    return new FewRows(factory.context()).hasAtMost(splits, rowsMax);
   }
 
   private static @Nullable Operator of(
@@ -272,11 +271,9 @@ public final class OrderedScanOperator implements Operator {
     long lookupsMax =
         demand == Demand.ANY ? Math.max(Batch.ROWS_MAX, rowCount / SHARE) : Long.MAX_VALUE;
     var budget = new LookupBudget(rowsNeeded, rowCount, rowsMin, lookupsMax);
-    // A top-N by time reads only some chunks. A serializable transaction would take the counted
-    // rows for read ones.
-    if (!OrderedChunks.isByTime(scan.table(), index)
-        && factory.context().snapshot().watch() == null) {
-      budget.askBy(rows -> new FewRows(factory.context().access()).costsAtMost(splits, rows));
+    // A top-N by time reads only some chunks.
+    if (!OrderedChunks.isByTime(scan.table(), index)) {
+      budget.askBy(rows -> new FewRows(factory.context()).costsAtMost(splits, rows));
     }
     int oid =
         scan.indexes()

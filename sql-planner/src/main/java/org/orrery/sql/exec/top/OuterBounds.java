@@ -301,7 +301,7 @@ public final class OuterBounds {
     }
     ScanSplits splits = TableScanOperator.splits(alone, factory);
     return splits.all().size() <= starts
-        && new FewRows(factory.context().access()).hasAtMost(splits, starts * ROWS_PER_LOOKUP);
+        && new FewRows(factory.context()).hasAtMost(splits, starts * ROWS_PER_LOOKUP);
   }
 
   /** The rows of {@link #alone}; null when they cost too much, do not fit or raise an error. */

@@ -61,7 +61,7 @@ final class RareValues {
     return type == null
         ? UNKNOWN
         : (listed == null ? 1 : Math.max(1, listed.size()))
-            / context.session(ColumnSamples.class).valueCount(scan.table(), range.column(), type);
+            / ColumnSamples.of(context).valueCount(scan.table(), range.column(), type);
   }
 
   private static @Nullable SqlType type(TableScan scan, int column) {

@@ -144,7 +144,6 @@ public final class RepeatedOrder {
             || scan.withRowIds()
             // Its branches find a row among many that are equal in the first key.
             || (scan.indexes().asked().branchesReadAround() && isLookup() && rowEdge.isEmpty())
-            || factory.context().snapshot().watch() != null
             || !OuterBounds.servesAllRuns(sort.input())
             || !isFixed(limit.offset())
             || !isFixed(limit.fetch());
@@ -216,7 +215,8 @@ public final class RepeatedOrder {
     starts += startCount;
     isHopeless |=
         factory.context().isOutdated(limit) || (groups != null && groups.isSearchedLong());
-    if (isHopeless || current != null || starts < STARTS_MIN_KNOWN) {
+    if (isHopeless
+ || current != null || starts < STARTS_MIN_KNOWN || !factory.context().mayReadMore(0)) {
       return null;
     }
     try {

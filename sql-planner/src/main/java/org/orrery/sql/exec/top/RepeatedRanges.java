@@ -101,8 +101,6 @@ public final class RepeatedRanges {
             || (!keys.isEmpty() && (readsMoreThanKeys() || !SearchCosts.needsNoSearch(scan))))
         && keys.stream().map(scan.columnTypes()::get).allMatch(ScanOrder::isKept)
         && !scan.withRowIds()
-        // A serializable transaction would count all rows as read.
-        && factory.context().snapshot().watch() == null
         && OuterBounds.servesAllRuns(scan);
   }
 
@@ -154,7 +152,7 @@ public final class RepeatedRanges {
 
   /** Counts a start, and tells whether {@link #start} would give rows. */
   public boolean isReady() {
-    if (factory.context().isOutdated(scan)) {
+    if (factory.context().isOutdated(scan) || !factory.context().mayReadMore(0)) {
       return false;
     }
     try {

@@ -94,7 +94,7 @@ public final class TopBySeries implements Operator {
     if (!(node instanceof PhysicalPlan.TableScan table) || table.filter() == null) {
       return false;
     }
-    return new FewRows(factory.context().access()).isSmall(table)
+    return new FewRows(factory.context()).isSmall(table)
         || (FewRows.asksForValues(table) && !factory.findsMany(table));
   }
 

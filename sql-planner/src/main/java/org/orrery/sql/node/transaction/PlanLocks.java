@@ -1,5 +1,6 @@
 package org.orrery.sql.node.transaction;
 
+import org.orrery.sql.session.PlannedSizes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -177,7 +178,7 @@ public final class PlanLocks {
    * Locks the relations of a plan.
    *
    * @param known a catalog in which the plan is valid
-   * @return false when the relations have changed since
+   * @return false when the relations have changed since, or outgrown the plan
    */
   private boolean hold(
       PlannedStatement plan, @Nullable List<Dependency> chosen, CatalogValue known) {
@@ -203,7 +204,9 @@ public final class PlanLocks {
       }
     }
     CatalogValue now = session.catalog();
-    return (group != null && now == known) || plan.isValidIn(now, known);
+    PlannedSizes sizes = plan.grounds().sizes();
+    sizes.watch(session);
+    return group != null && now == known ? !sizes.isOutgrown() : plan.isValidIn(now, known);
   }
 
   /** Whether a plan gives ids of rows for a later write, before which the rows must not move. */

@@ -1,5 +1,6 @@
 package org.orrery.sql.plan.estimate;
 
+import org.orrery.storage.api.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Estimates how many different values a column has, and how long they are, from a sample of its
- * committed blocks. A count is kept until the table has doubled or halved, so no ANALYZE is needed.
+ * blocks. A count is kept until the table has doubled or halved, so no ANALYZE is needed.
  * Thread-safe.
  *
  * <p>Rows in one block resemble each other, so a value counts once for each block that it is in
@@ -79,10 +80,18 @@ public final class DistinctValues {
 
   private final TableAccess tables;
   private final Clock clock;
-  private final Map<Column, Count> counts = new ConcurrentHashMap<>();
-  private final Map<Column, Count> widths = new ConcurrentHashMap<>();
+  private final Map<Column, Count> counts;
+  private final Map<Column, Count> widths;
 
-  private record Column(long storageId, int columnId) {}
+  /** The open transaction whose rows count too; 0 for none. */
+  private final long transactionId;
+
+  /**
+   * What a sample is of.
+   *
+   * @param writer the open transaction that has added most of the table's rows; 0 for none
+   */
+  private record Column(long storageId, int columnId, long writer) {}
 
   private record Count(double values, double nullShare, double rows, OptionalLong retryNanos) {
     Count(double values, double nullShare, double rows) {
@@ -96,10 +105,30 @@ public final class DistinctValues {
     }
   }
 
-  /** Counts in these tables. */
+  /** Counts in the committed rows of these tables. */
   public DistinctValues(TableAccess tables, Clock clock) {
     this.tables = tables;
     this.clock = clock;
+    this.counts = new ConcurrentHashMap<>();
+    this.widths = new ConcurrentHashMap<>();
+    this.transactionId = 0;
+  }
+
+  private DistinctValues(DistinctValues committed, long transactionId) {
+    this.tables = committed.tables;
+    this.clock = committed.clock;
+    this.counts = committed.counts;
+    this.widths = committed.widths;
+    this.transactionId = transactionId;
+  }
+
+  /** The same with the rows of an open transaction. Only its own statements may ask. */
+  public DistinctValues seenBy(long writer) {
+    return new DistinctValues(this, writer);
+  }
+
+  private double rowsOf(TableSchema table) {
+    return tables.rowsEstimate(table.storageId(), transactionId);
   }
 
   /** The values of a column, given by its position in the schema; 0 when they are not known. */
@@ -120,7 +149,7 @@ public final class DistinctValues {
     double bytes = 0;
     for (int column : columns) {
       if (table.columns().get(column).kind() == PhysicalKind.BYTES) {
-        rows = rows < 0 ? tables.rowsEstimate(table.storageId()) : rows;
+        rows = rows < 0 ? rowsOf(table) : rows;
         bytes += rows < ROWS_MIN ? 0 : length(table, column, rows);
       }
     }
@@ -129,7 +158,7 @@ public final class DistinctValues {
 
   /** The average length of a column's strings, also in a small table; 0 when it is not known. */
   public double length(TableSchema table, int column) {
-    double rows = tables.rowsEstimate(table.storageId());
+    double rows = rowsOf(table);
     return rows == 0 ? 0 : length(table, column, rows);
   }
 
@@ -138,7 +167,7 @@ public final class DistinctValues {
   }
 
   private Count count(TableSchema table, int column, SqlType type) {
-    double rows = tables.rowsEstimate(table.storageId());
+    double rows = rowsOf(table);
     return rows < ROWS_MIN
         ? new Count(0, 0, rows)
         : measured(table, column, rows, counts, () -> new Values(type));
@@ -150,10 +179,12 @@ public final class DistinctValues {
       double rows,
       Map<Column, Count> kept,
       Supplier<Sample> sample) {
-    var key = new Column(table.storageId(), table.columns().get(column).columnId());
+    boolean isOwn = transactionId != 0 && rows > 2 * tables.rowsEstimate(table.storageId());
+    long writer = isOwn ? transactionId : 0;
+    var key = new Column(table.storageId(), table.columns().get(column).columnId(), writer);
     Count known = kept.get(key);
     if (known == null || known.isOutdated(rows, clock)) {
-      known = sampled(table, column, sample.get(), rows);
+      known = sampled(table, column, sample.get(), rows, writer);
       if (kept.size() >= KEPT_MAX) {
         kept.clear();
       }
@@ -162,10 +193,10 @@ public final class DistinctValues {
     return known;
   }
 
-  private Count sampled(TableSchema table, int column, Sample sample, double rows) {
+  private Count sampled(TableSchema table, int column, Sample sample, double rows, long writer) {
     try (Transaction transaction = tables.begin(Transaction.Isolation.READ_COMMITTED)) {
-      var request =
-          new ScanRequest(table, new int[] {column}, transaction.snapshot(), List.of(), null);
+      var snapshot = new Snapshot(transaction.snapshot().readTimestamp(), writer);
+      var request = new ScanRequest(table, new int[] {column}, snapshot, List.of(), null);
       List<Split> splits = tables.splits(request);
       int blocksMax = sample.blocksMax();
       int chunkCount = Math.min(Math.min(CHUNKS_MAX, blocksMax), splits.size());
@@ -333,7 +364,7 @@ public final class DistinctValues {
 
     @Override
     public Count count(double rows, double share) {
-      // All rows may be of a transaction that has not committed yet.
+      // The rows may have been deleted since they were counted.
       return rowCount == 0 ? unknownForNow(rows) : new Count(bytes / rowCount, 0, rows);
     }
   }

@@ -12,6 +12,11 @@ public interface TableStatistics extends ColumnSamples {
   /** Rows of a table, roughly; never negative. */
   double rowCount(TableEntry table);
 
+  @Override
+  default TableStatistics seenBy(long transactionId) {
+    return this;
+  }
+
   /**
    * The average length of a column's strings; 0 when it is not known. Unlike {@link #width} it is
    * known of small tables too: one row may hold a million elements.
