@@ -1,5 +1,6 @@
 package org.orrery.cluster;
 
+import org.orrery.base.list.Each;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -367,17 +368,16 @@ final class LocalTables implements TableAccess {
         check,
         rowsDone,
         (chunk, work) -> {
-          boolean wasSealing = chunk.version().isSealing();
+          boolean wasSealing = maintenance.isDue(chunk);
           List<Runnable> jobs = chunk.indexBuilds(schema, work);
-          if (wasSealing || chunk.version().isSealing()) {
+          if (wasSealing || maintenance.isDue(chunk)) {
             sealing.add(chunk);
           }
           return jobs;
         });
     if (!sealing.isEmpty()) {
       // A segment that is being written, as after a load, was begun without the index.
-      maintenance.betweenRounds(() -> {}, checkCancelled);
-      sealing.forEach(chunk -> finishSealing(chunk, checkCancelled));
+      finishSealing(sealing, checkCancelled);
       IndexBuilding.run(
           sealing, scheduler, check, _ -> {}, (chunk, work) -> chunk.indexBuilds(schema, work));
     }
@@ -405,11 +405,22 @@ final class LocalTables implements TableAccess {
     };
   }
 
-  /** A segment that another node writes outlasts a round of housekeeping. */
-  private void finishSealing(Chunk chunk, Runnable checkCancelled) {
-    ChunkPlace place = context.meta().place(chunk.info().chunkId());
-    if (place != null && chunk.version().isSealing()) {
-      boolean _ = maintenance.seal(place.shard() - 1, chunk.info().chunkId(), checkCancelled);
+  @Override
+  public void awaitSealing(long storageId, Runnable checkCancelled) {
+    List<Chunk> due = Each.kept(chunksOf(storageId), maintenance::isDue);
+    if (!due.isEmpty()) {
+      finishSealing(due, checkCancelled);
+    }
+  }
+
+  private void finishSealing(List<Chunk> chunks, Runnable checkCancelled) {
+    maintenance.sealDue(checkCancelled);
+    // A segment that another node writes outlasts a round of housekeeping.
+    for (Chunk chunk : chunks) {
+      ChunkPlace place = context.meta().place(chunk.info().chunkId());
+      if (place != null && chunk.version().isSealing()) {
+        boolean _ = maintenance.seal(place.shard() - 1, chunk.info().chunkId(), checkCancelled);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package org.orrery.cluster;
 
+import org.orrery.storage.chunk.Chunk;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,6 +250,23 @@ final class Maintenance implements AutoCloseable {
     }
     syncAndMark();
     return true;
+  }
+
+  /** Whether rows of a chunk are being sealed, or will be in the next round. Any thread. */
+  boolean isDue(Chunk chunk) {
+    return sealers.getFirst().isDue(chunk);
+  }
+
+  /** Seals now what the next round would, as {@link #aside}. */
+  void sealDue(Runnable checkCancel) {
+    boolean _ =
+        aside(
+            () -> {
+              oracle.advanceHorizon();
+              sealers.forEach(ShardSealer::sealWhatIsFull);
+              return true;
+            },
+            checkCancel);
   }
 
   /** Seals a chunk's hot rows now, as {@link #aside}; false when it has none. */

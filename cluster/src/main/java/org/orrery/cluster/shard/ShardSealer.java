@@ -134,7 +134,16 @@ public final class ShardSealer {
     }
   }
 
-  private boolean sealWhatIsFull() {
+  /** Whether {@link #sealFull} is at work on a chunk, or soon will be. Any thread. */
+  public boolean isDue(Chunk chunk) {
+    long rows = chunk.hotRows() + chunk.stagedRows();
+    return chunk.version().isSealing()
+        || limits.areReachedBy(
+            (int) Math.min(rows, Integer.MAX_VALUE), chunk.hotBytes() + chunk.stagedBytes());
+  }
+
+  /** {@link #sealFull} for a statement that waits for it. */
+  public boolean sealWhatIsFull() {
     List<ShardChunk> entries =
         memory.isTight()
             ? List.copyOf(shard.entries())

@@ -157,6 +157,14 @@ public interface TableAccess extends ChunkLookup {
   void checkpoint(Runnable checkCancelled);
 
   /**
+   * Waits until the rows of a storage are sealed that the background is sealing, or is about to.
+   *
+   * @param checkCancelled as for {@link #checkpoint}
+   * @throws org.orrery.base.error.OrreryException {@code 53100}, {@code 53200}
+   */
+  default void awaitSealing(long storageId, Runnable checkCancelled) {}
+
+  /**
    * Seals a chunk's committed rows and merges its sealed files, sorted as the schema says. Blocks
    * until done. Rows that an older open snapshot tells apart stay where they are.
    *

@@ -253,7 +253,7 @@ public final class Chunk implements AutoCloseable {
 
   /** Such jobs that write anew the files which the segments have of these indexes. */
   public List<Runnable> indexRenewals(TableSchema schema, IndexWork work) {
-    return SegmentIndexes.renewals(version.segments(), schema, work).toList();
+    return SegmentIndexes.renewals(version.allSealed(), schema, work).toList();
   }
 
   /** Notes that segments lack an index of {@code schema} that is needed. */

@@ -91,7 +91,7 @@ final class IndexNeeds {
   void drop(ChunkVersion version, List<Integer> columnIds) {
     newest = without(newest, columnIds);
     missed = without(missed, columnIds);
-    SegmentIndexes.drop(version.segments(), columnIds);
+    SegmentIndexes.drop(version.allSealed(), columnIds);
   }
 
   private static @Nullable TableSchema without(@Nullable TableSchema schema, List<Integer> index) {

@@ -49,7 +49,7 @@ public final class VacuumCommand {
 
   /**
    * Leaves what the statement sees of each table that the role may look at, and gives the command
-   * tag. Storage takes care of itself, unless FULL is given.
+   * tag. Without FULL, storage does only what it was about to do.
    */
   public String run(UtilityStatement.Vacuum vacuum, boolean isBlock) {
     VacuumOptions options = VacuumOptions.of(vacuum);
@@ -141,6 +141,8 @@ public final class VacuumCommand {
     // The relation may have changed or gone while its lock was waited for.
     if (options.isFull()) {
       rewrite(target.relation().oid());
+    } else if (options.isVacuum()) {
+      awaitSealing(session.catalog().relation(target.relation().oid()));
     }
     switch (session.catalog().relation(target.relation().oid())) {
       case TableEntry table ->
@@ -155,6 +157,20 @@ public final class VacuumCommand {
       }
 
       case null, default -> {}
+    }
+  }
+
+  /** People vacuum after a load, and expect the table to be at rest then. */
+  private void awaitSealing(@Nullable Relation relation) {
+    if (relation instanceof TableEntry table) {
+      try {
+        session.tables().awaitSealing(table.storageId(), session.locks()::checkCancelled);
+      } catch (OrreryException e) {
+        if (e.state() != SqlState.DISK_FULL && e.state() != SqlState.OUT_OF_MEMORY) {
+          throw e;
+        }
+        warn("rows of \"%s\" stay in memory for now: %s".formatted(table.name(), e.message()));
+      }
     }
   }
 

@@ -75,7 +75,15 @@ public record ChunkVersion(
   /** The jobs that build the indexes of {@code schema} which the rows lack. */
   public List<Runnable> indexBuilds(TableSchema schema, IndexWork work) {
     Runnable ofHot = () -> HotIndexes.build(hot, schema);
-    return Stream.concat(SegmentIndexes.builds(segments, schema, work), Stream.of(ofHot)).toList();
+    return Stream.concat(SegmentIndexes.builds(allSealed(), schema, work), Stream.of(ofHot))
+        .toList();
+  }
+
+  /** The rows of all segments, also of pending ones. */
+  public Stream<SealedRows> allSealed() {
+    return Stream.concat(
+        Arrays.stream(segments).map(SegmentView::rows),
+        Arrays.stream(pending).map(PendingSegment::rows));
   }
 
   public HotView active() {

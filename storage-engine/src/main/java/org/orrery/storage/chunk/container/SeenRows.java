@@ -69,11 +69,20 @@ public abstract class SeenRows {
 
   /** A part of the reader's own rows. */
   public static SeenRows of(StagedRows own, StagedRows.Part part) {
-    long first = RowIds.staged(part.first());
-    return new SeenRows(DeleteSet.EMPTY, own.deletes(), Long.MIN_VALUE, first, part.count()) {
+    return of(own, part.first(), part.count());
+  }
+
+  /** The reader's own rows in a pending segment. */
+  public static SeenRows of(StagedRows own, PendingSegment pending) {
+    return of(own, pending.first(), pending.rows().rowCount());
+  }
+
+  private static SeenRows of(StagedRows own, long first, int count) {
+    long firstId = RowIds.staged(first);
+    return new SeenRows(DeleteSet.EMPTY, own.deletes(), Long.MIN_VALUE, firstId, count) {
       @Override
       boolean isCommitted(int row) {
-        return !own.isHidden(part.first() + row);
+        return !own.isHidden(first + row);
       }
     };
   }

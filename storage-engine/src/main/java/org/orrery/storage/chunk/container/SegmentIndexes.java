@@ -304,7 +304,7 @@ public final class SegmentIndexes {
    * For each segment the work that builds its missing indexes, durably. It fails as {@link #build}
    * does.
    */
-  static Stream<Runnable> builds(SegmentView[] segments, TableSchema schema, IndexWork work) {
+  static Stream<Runnable> builds(Stream<SealedRows> segments, TableSchema schema, IndexWork work) {
     return jobs(segments, work, rows -> build(rows, schema, work));
   }
 
@@ -313,7 +313,7 @@ public final class SegmentIndexes {
    * successor is whole.
    */
   public static Stream<Runnable> renewals(
-      SegmentView[] segments, TableSchema schema, IndexWork work) {
+      Stream<SealedRows> segments, TableSchema schema, IndexWork work) {
     return jobs(
         segments,
         work,
@@ -321,27 +321,24 @@ public final class SegmentIndexes {
   }
 
   private static Stream<Runnable> jobs(
-      SegmentView[] segments, IndexWork work, Consumer<SealedRows> job) {
-    return Arrays.stream(segments)
-        .map(
-            segment ->
-                () -> {
-                  work.check().run();
-                  if (!segment.rows().isDamaged()) {
-                    job.accept(segment.rows());
-                    work.rowsDone().accept(segment.rows().rowCount());
-                  }
-                });
+      Stream<SealedRows> segments, IndexWork work, Consumer<SealedRows> job) {
+    return segments.map(
+        rows ->
+            () -> {
+              work.check().run();
+              if (!rows.isDamaged()) {
+                job.accept(rows);
+                work.rowsDone().accept(rows.rowCount());
+              }
+            });
   }
 
   /** Removes an index of segments, where it is. Reads nothing: a rollback must not fail. */
-  public static void drop(SegmentView[] segments, List<Integer> columnIds) {
-    for (SegmentView segment : segments) {
-      // The size is known without opening the segment; a cancelled CREATE INDEX has reached few.
-      if (!segment.rows().isDamaged() && segment.rows().indexBytes(columnIds) > 0) {
-        drop(segment.rows(), columnIds);
-      }
-    }
+  public static void drop(Stream<SealedRows> segments, List<Integer> columnIds) {
+    // The size is known without opening the segment; a cancelled CREATE INDEX has reached few.
+    segments
+        .filter(rows -> !rows.isDamaged() && rows.indexBytes(columnIds) > 0)
+        .forEach(rows -> drop(rows, columnIds));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.orrery.storage.chunk.scan;
 
+import org.orrery.storage.chunk.container.PendingSegment;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +46,10 @@ final class OrderedRuns implements AutoCloseable {
   /** The runs; null when a container has not the order at hand, or was let go. */
   static @Nullable OrderedRuns open(ChunkVersion version, ScanRequest request, IndexOrder order) {
     StagedRows own = version.stagedOf(request.snapshot());
-    if (own != null && own.sealedRows() > 0) {
-      return null;
-    }
     var runs = new OrderedRuns(request, order, own == null ? StagedDeletes.EMPTY : own.deletes());
     boolean isKnown = false;
     try {
-      isKnown = runs.addSealed(version) && runs.addHot(version) && runs.addOwn(own);
+      isKnown = runs.addSealed(version) && runs.addHot(version) && runs.addOwn(version, own);
     } finally {
       if (!isKnown) {
         runs.close();
@@ -69,18 +67,23 @@ final class OrderedRuns implements AutoCloseable {
       if (segment.versions() == null && readTimestamp < segment.file().maxCsn()) {
         throw OrreryException.of(SqlState.SNAPSHOT_TOO_OLD, "snapshot too old");
       }
-      SealedRows.Reader reader = segment.rows().open();
-      if (reader == null) {
-        return false;
-      }
-      files.add(reader);
-      SeenRows seen = SeenRows.of(segment, readTimestamp, ownDeletes);
-      if (isSorted(segment.rows())) {
-        all.add(SealedRun.of(segment.rows(), reader, seen, columns));
-      } else if (!addIndex(segment.rows(), seen)) {
+      if (!addSealed(segment.rows(), SeenRows.of(segment, readTimestamp, ownDeletes))) {
         return false;
       }
     }
+    return true;
+  }
+
+  private boolean addSealed(SealedRows rows, SeenRows seen) {
+    SealedRows.Reader reader = rows.open();
+    if (reader == null) {
+      return false;
+    }
+    files.add(reader);
+    if (!isSorted(rows)) {
+      return addIndex(rows, seen);
+    }
+    all.add(SealedRun.of(rows, reader, seen, columns));
     return true;
   }
 
@@ -154,9 +157,14 @@ final class OrderedRuns implements AutoCloseable {
     }
   }
 
-  private boolean addOwn(@Nullable StagedRows own) {
+  private boolean addOwn(ChunkVersion version, @Nullable StagedRows own) {
     if (own == null) {
       return true;
+    }
+    for (PendingSegment pending : version.pendingOf(own.transactionId())) {
+      if (!addSealed(pending.rows(), SeenRows.of(own, pending))) {
+        return false;
+      }
     }
     for (StagedRows.Part part : own.parts()) {
       for (int columnId : columnIds) {
