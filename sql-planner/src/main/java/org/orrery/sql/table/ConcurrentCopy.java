@@ -65,10 +65,10 @@ final class ConcurrentCopy {
     this.numbers = Each.mapped(table.columns(), ColumnEntry::number);
   }
 
-  /** Copies what a plan reads of the former storage. Only readers go on afterwards. */
-  void run(PhysicalPlan rows) {
+  /** Copies the rows of the former storage. Only readers go on afterwards. */
+  void run(RewrittenRows all) {
     long rowCount =
-        TableRows.insert(TableRows.watched(session, writes.first()), target, completed.apply(rows));
+        TableRows.insert(TableRows.watched(session, writes.first()), all.target(), all.rows());
     if (rowCount > UNSEALED_ROWS_MAX) {
       session.transaction().flush();
       session.tables().checkpoint(session.locks()::checkCancelled);

@@ -1,5 +1,7 @@
 package org.orrery.sql.table;
 
+import org.orrery.sql.exec.scan.Pipelines;
+import org.orrery.sql.exec.plan.TableTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +37,21 @@ public final class TableRewrite {
 
   private final SessionAccess session;
 
+  /** Whether hidden values that the table has are copied, and not computed anew. */
+  private final boolean keepsKeys;
+
   public TableRewrite(SessionAccess session) {
+    this(session, false);
+  }
+
+  private TableRewrite(SessionAccess session, boolean keepsKeys) {
     this.session = session;
+    this.keepsKeys = keepsKeys;
+  }
+
+  /** For a new index: the keys of the other indexes and {@code xmin} stay what they are. */
+  public static TableRewrite forNewKeys(SessionAccess session) {
+    return new TableRewrite(session, true);
   }
 
   /**
@@ -108,14 +123,15 @@ public final class TableRewrite {
     var writes = new ConcurrentWrites(session, table);
     PhysicalPlan rows = rows(table, table, "");
     TableEntry moved = move(table, table, change);
+    TableTarget target = TableRows.target(session, moved, _ -> false);
     new ConcurrentCopy(
             session,
             table,
             writes,
-            TableRows.target(session, moved, _ -> false),
+            target,
             identity,
             given -> withDefaults(table, moved, given, (_, value) -> value))
-        .run(rows);
+        .run(copied(target, withDefaults(table, moved, rows, (_, value) -> value)));
     session.transaction().bequeath(table.storageId(), moved.storageId(), true);
   }
 
@@ -157,16 +173,19 @@ public final class TableRewrite {
     if (!frozen.isEmpty()) {
       setFrozenChunks(moved, List.of());
     }
-    TableRows.refill(
-        session,
-        before,
-        TableRows.target(session, moved, column -> !isThere(before, column)),
-        withDefaults(before, moved, rows, changed),
-        keepsRows);
+    TableTarget target = TableRows.target(session, moved, column -> !isThere(before, column));
+    RewrittenRows copied = copied(target, withDefaults(before, moved, rows, changed));
+    TableRows.refill(session, before, copied.target(), copied.rows(), keepsRows);
     if (!frozen.isEmpty()) {
       setFrozenChunks(moved, frozen);
     }
     return moved;
+  }
+
+  private RewrittenRows copied(TableTarget target, PhysicalPlan rows) {
+    var copied = new RewrittenRows(target, rows);
+    PhysicalPlan.TableScan scan = keepsKeys ? Pipelines.scan(rows) : null;
+    return scan == null ? copied : copied.withKeysOf(scan.table());
   }
 
   /** Plans the reading of a table's rows, with NULL for the columns that it gains. */

@@ -350,9 +350,9 @@ public final class IndexCommands {
     }
     var change = new CatalogChange(session.catalog()).put(index);
     if (locking == Locking.CONCURRENT) {
-      new TableRewrite(session).copyConcurrently(table, change);
+      TableRewrite.forNewKeys(session).copyConcurrently(table, change);
     } else {
-      new TableRewrite(session).copy(table, change);
+      TableRewrite.forNewKeys(session).copy(table, change);
     }
   }
 

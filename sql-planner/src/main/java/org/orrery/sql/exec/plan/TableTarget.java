@@ -114,6 +114,24 @@ public record TableTarget(
         shown);
   }
 
+  /** The same table with other ways to the values of its computed columns. */
+  public TableTarget computing(List<Computed> others) {
+    return new TableTarget(
+        schema,
+        relationName,
+        columnNames,
+        columnTypes,
+        others,
+        checks,
+        keyColumns,
+        keepsKeys,
+        watched,
+        tracked,
+        triggered,
+        tree,
+        shown);
+  }
+
   /** This table, and those that rows are written to instead. */
   public List<TableTarget> withParts() {
     var all = new ArrayList<>(List.of(this));
