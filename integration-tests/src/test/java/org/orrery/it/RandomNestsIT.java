@@ -33,6 +33,9 @@ class RandomNestsIT extends SideBySide {
       if (i == QUERIES / 2) {
         run(ours(), "CHECKPOINT");
       }
+      // Serializable statements change their ways when they have read much.
+      String level = i % 3 == 0 ? "serializable" : "read committed";
+      run(ours(), "SET default_transaction_isolation = '" + level + "'");
       String query = nests.query();
       Optional<RowSet> expected = ofPostgres(query);
       if (expected.isPresent()) {

@@ -2,6 +2,7 @@ package org.orrery.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -123,6 +124,41 @@ class SerializableIT extends HypertableSession {
                 b: COMMIT
                 """))
         .containsExactly("COMMIT -> 0", "COMMIT -> 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "(SELECT count(*) FROM t WHERE k = g)",
+        "(SELECT v FROM t WHERE k = g AND v <= g ORDER BY v DESC LIMIT 1)",
+        "(SELECT count(*) FROM t WHERE k BETWEEN g AND g + 1)",
+        "(SELECT count(*) FROM t JOIN t u ON u.id = t.v WHERE t.k = g)"
+      })
+  void subqueriesCountForTheirOuterRowsAndFewForNoOthers(String subquery) throws SQLException {
+    assertThat(endOfReader(subquery, 40, 40)).isEqualTo("COMMIT -> 40001");
+    assertThat(endOfReader(subquery, 40, 5000)).isEqualTo("COMMIT -> 0");
+    assertThat(endOfReader(subquery, 3000, 3000)).isEqualTo("COMMIT -> 40001");
+  }
+
+  /** One transaction asks for the keys 1 to {@code outerRows}, while another adds a key. */
+  private String endOfReader(String subquery, int outerRows, int addedKey) throws SQLException {
+    return last(
+            """
+            setup: CREATE TABLE t (id int PRIMARY KEY, k int, v int)
+            setup: CREATE INDEX ON t (k, v)
+            setup: CREATE TABLE sums (n bigint)
+            setup: INSERT INTO t SELECT n, n % 2900, n % 20 + 1 FROM generate_series(1, 9000) n
+            """,
+            BOTH,
+            """
+            a: SELECT count(*) FROM sums
+            b: INSERT INTO sums SELECT sum(%s) FROM generate_series(1, %d) g
+            a: INSERT INTO t VALUES (-1, %d, 1)
+            a: COMMIT
+            b: COMMIT
+            """
+                .formatted(subquery, outerRows, addedKey))
+        .getLast();
   }
 
   @ParameterizedTest

@@ -70,7 +70,7 @@ final class FakePlanner implements StatementPlanner {
   }
 
   @Override
-  public double rowsEstimate(PhysicalPlan node, Catalog catalog) {
+  public double rowsEstimate(PhysicalPlan node, PlanningContext context) {
     return 1;
   }
 

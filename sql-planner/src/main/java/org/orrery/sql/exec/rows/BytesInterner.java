@@ -76,9 +76,9 @@ public final class BytesInterner {
         Arrays.copyOf(data, offsets[count]), Arrays.copyOf(offsets, Math.max(1, count) + 1));
   }
 
-  /** Like {@link #dictionary}, without a copy of the bytes; there must be a string. */
+  /** Like {@link #dictionary}, without a copy of the bytes. */
   Dictionary view() {
-    return new Dictionary(data, Arrays.copyOf(offsets, count + 1));
+    return new Dictionary(data, Arrays.copyOf(offsets, Math.max(1, count) + 1));
   }
 
   /** The bytes of all strings. */

@@ -26,9 +26,6 @@ public final class PagedColumn {
   /** Strings become a dictionary once each row has been read so often, on average. */
   private static final int READS_BEFORE_CODES = 2;
 
-  /** The dictionary is a second copy of the strings, which the query's memory does not count. */
-  private static final long CODED_BYTES_MAX = 16L << 20;
-
   /** Codes cost time for each position of the target, so fewer rows than this part are copied. */
   private static final int SPARSE_DIVISOR = 16;
 
@@ -236,7 +233,10 @@ public final class PagedColumn {
   private @Nullable Coded coded(int readCount) {
     if (coded == null) {
       long left = readsBeforeCodes.addAndGet(-readCount);
-      if (left <= 0 && left + readCount > 0 && Vector.retainedBytes(pages) <= CODED_BYTES_MAX) {
+      // The dictionary is a second copy of the strings, which the query's memory does not count.
+      if (left <= 0
+          && left + readCount > 0
+          && Vector.retainedBytes(pages) <= CodedStrings.BYTES_MAX / 2) {
         coded = interned();
       }
     }
@@ -247,17 +247,15 @@ public final class PagedColumn {
     return position > 0 && !page.isNull(position - 1) && page.repeats(position);
   }
 
-  private Coded interned() {
-    var strings = new BytesInterner();
-    var codes = new int[rowCount];
-    for (int row = 0; row < rowCount; row++) {
-      var page = (BytesVector) page(row);
-      int position = row & POSITION_MASK;
-      if (!page.isNull(position)) {
-        codes[row] =
-            repeats(page, position) ? codes[row - 1] : strings.id(page, position, false, true);
+  /** Null when too many strings differ. */
+  private @Nullable Coded interned() {
+    var strings = new CodedStrings();
+    for (int first = 0; first < rowCount; first += Batch.ROWS_MAX) {
+      int count = Math.min(Batch.ROWS_MAX, rowCount - first);
+      if (!strings.add((BytesVector) page(first), null, 0, count)) {
+        return null;
       }
     }
-    return new Coded(strings.dictionary(), codes);
+    return strings.view();
   }
 }
