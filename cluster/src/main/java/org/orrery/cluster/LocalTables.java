@@ -1,6 +1,5 @@
 package org.orrery.cluster;
 
-import org.orrery.base.list.Each;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,10 +9,10 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.OrreryException;
+import org.orrery.base.list.Each;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.Scheduler;
 import org.orrery.cluster.log.Proposals;

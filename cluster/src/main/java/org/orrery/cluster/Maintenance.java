@@ -1,6 +1,5 @@
 package org.orrery.cluster;
 
-import org.orrery.storage.chunk.Chunk;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,7 @@ import org.orrery.cluster.meta.MetaShard;
 import org.orrery.cluster.shard.HotMemory;
 import org.orrery.cluster.shard.ShardSealer;
 import org.orrery.cluster.tso.TimestampOracle;
+import org.orrery.storage.chunk.Chunk;
 import org.orrery.storage.resource.DiskWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -263,7 +263,11 @@ final class Maintenance implements AutoCloseable {
         aside(
             () -> {
               oracle.advanceHorizon();
-              sealers.forEach(ShardSealer::sealWhatIsFull);
+              for (ShardSealer sealer : sealers) {
+                if (sealer.sealWhatIsFull()) {
+                  sealer.purge(log);
+                }
+              }
               return true;
             },
             checkCancel);

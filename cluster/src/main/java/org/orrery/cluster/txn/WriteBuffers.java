@@ -1,6 +1,5 @@
 package org.orrery.cluster.txn;
 
-import org.orrery.storage.chunk.Chunk;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.orrery.cluster.placement.ChunkPlace;
 import org.orrery.cluster.shard.EntryBuilder;
 import org.orrery.data.Batch;
 import org.orrery.storage.api.schema.TableSchema;
+import org.orrery.storage.chunk.Chunk;
 
 /** Rows of a transaction that are not staged yet: an {@link OwnerBuffer} for each chunk. */
 final class WriteBuffers {

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec;
 
-import org.orrery.sql.exec.plan.TableSizes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +30,7 @@ import org.orrery.data.json.ListedJson;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.Reruns;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.function.EvaluationContext;

@@ -25,7 +25,6 @@ import org.orrery.sql.bind.text.ShownQuery;
 import org.orrery.sql.bind.write.TreeTargets;
 import org.orrery.sql.bind.write.ViewTarget;
 import org.orrery.sql.bind.write.WriteTarget;
-import org.orrery.sql.catalog.Catalog;
 import org.orrery.sql.catalog.ColumnEntry;
 import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.Relation;

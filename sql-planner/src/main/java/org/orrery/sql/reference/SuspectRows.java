@@ -12,7 +12,6 @@ import org.orrery.sql.catalog.RowExclusion;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.session.SessionAccess;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * Leaves out the written rows that meet no row but themselves. It joins their values with the

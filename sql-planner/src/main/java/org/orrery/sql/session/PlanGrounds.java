@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.error.Invariant;
 import org.orrery.base.error.Notice;
@@ -16,16 +15,15 @@ import org.orrery.data.form.FormatSettings;
 import org.orrery.data.form.NamedType;
 import org.orrery.data.form.ObjectNames;
 import org.orrery.sql.catalog.Catalog;
-import org.orrery.sql.catalog.ChunkRelation;
 import org.orrery.sql.catalog.SearchPath;
-import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.catalog.WatchedCatalog;
 import org.orrery.sql.function.EvaluationContext;
 import org.orrery.sql.session.PlannedStatement.Dependency;
 
 /**
  * What planning has read of the catalog, and the sizes of the plan's tables. By these a plan
- * outlives definitions that do not concern it, such as other sessions' temporary tables. Thread-safe.
+ * outlives definitions that do not concern it, such as other sessions' temporary tables.
+ * Thread-safe.
  */
 public final class PlanGrounds {
 

@@ -1,14 +1,14 @@
 package org.orrery.sql.table;
 
-import org.orrery.data.type.SqlType;
-import org.orrery.storage.api.schema.TableSchema;
-import org.orrery.base.error.Invariant;
 import java.util.ArrayList;
 import java.util.List;
+import org.orrery.base.error.Invariant;
+import org.orrery.data.type.SqlType;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.TableTarget;
 import org.orrery.sql.exec.plan.TableTarget.Computed;
+import org.orrery.storage.api.schema.TableSchema;
 
 /**
  * The rows that a rewrite reads from a table's former storage, and the new storage that takes them.

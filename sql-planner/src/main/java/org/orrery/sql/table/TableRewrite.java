@@ -1,7 +1,5 @@
 package org.orrery.sql.table;
 
-import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.plan.TableTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +14,8 @@ import org.orrery.sql.catalog.IndexEntry;
 import org.orrery.sql.catalog.TableEntry;
 import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.TableTarget;
+import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.inheritance.TableTree;
 import org.orrery.sql.parser.PgParser;
 import org.orrery.sql.parser.ast.SelectStatement;

@@ -129,7 +129,11 @@ final class SubqueryEvaluator implements Evaluator {
     this.lists =
         subquery.correlation() >= 0 && SubqueryAnswers.takeLists(subquery)
             ? new SubqueryLists(
-                operators, context, subquery.plan(), subquery.correlation(), SubqueryAnswers.need(subquery))
+                operators,
+                context,
+                subquery.plan(),
+                subquery.correlation(),
+                SubqueryAnswers.need(subquery))
             : null;
     this.byKey =
         subquery.kind() != Expr.Subquery.Kind.EXISTS

@@ -1,7 +1,7 @@
 package org.orrery.sql.exec.eval;
 
-import org.orrery.sql.exec.ExecutionContext;
 import org.jspecify.annotations.Nullable;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 
@@ -29,7 +29,12 @@ public final class SubqueryLists {
   private Subplans.@Nullable Lists lookedUp;
 
   /** See {@link Subplans#lists}. */
-  public SubqueryLists(Subplans operators, ExecutionContext context, PhysicalPlan plan, int correlation, Subplans.Need need) {
+  public SubqueryLists(
+      Subplans operators,
+      ExecutionContext context,
+      PhysicalPlan plan,
+      int correlation,
+      Subplans.Need need) {
     this.operators = operators;
     this.context = context;
     this.plan = plan;

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.join;
 
-import org.orrery.sql.exec.ExecutionContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.function.ToIntFunction;
 import org.orrery.base.list.Each;
 import org.orrery.data.Batch;
 import org.orrery.data.term.TermKind;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
@@ -280,7 +280,6 @@ public record FewRows(
   }
 
   public boolean isSmall(PhysicalPlan scan) {
-    return scan instanceof PhysicalPlan.TableScan table
-        && context.rowsOf(table) < SMALL_ROWS;
+    return scan instanceof PhysicalPlan.TableScan table && context.rowsOf(table) < SMALL_ROWS;
   }
 }

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.type.BuiltinTypes;
 import org.orrery.sql.exec.plan.PhysicalPlan;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.scan.KeptForm;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.scan.KeySources;
 import org.orrery.sql.exec.scan.Pipelines;
-import org.orrery.sql.exec.plan.TableSizes;
 
 /**
  * The tables of one side of a join in which indexes find the partners of a few keys.

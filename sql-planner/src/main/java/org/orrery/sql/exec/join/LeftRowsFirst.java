@@ -229,9 +229,7 @@ public final class LeftRowsFirst implements Operator {
             && sources.getFirst().scan() instanceof PhysicalPlan.TableScan scan
             && scan.table().partitioning() == null
         ? Math.min(
-            KeyFilter.GIVEN_MAX,
-            (long) factory.context().rowsOf(scan)
-                / RIGHT_ROWS_A_LEFT_ROW)
+            KeyFilter.GIVEN_MAX, (long) factory.context().rowsOf(scan) / RIGHT_ROWS_A_LEFT_ROW)
         : 0;
   }
 

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.join;
 
-import org.orrery.sql.exec.plan.TableSizes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -26,11 +25,11 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.rows.KeyTable;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.RowWidths;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * The rows of a subquery for each row around it. Once they were asked for often enough, it reads
@@ -155,7 +154,10 @@ public final class RowsByKey implements Subplans.Keyed {
       return isRead;
     }
     weigh();
-    if (!isRead && !isHopeless && (isUrged || isDue()) && factory.context().mayReadMore((int) count)) {
+    if (!isRead
+        && !isHopeless
+        && (isUrged || isDue())
+        && factory.context().mayReadMore((int) count)) {
       isRead = readAll();
       isHopeless = !isRead;
       if (isHopeless) {
@@ -226,7 +228,11 @@ public final class RowsByKey implements Subplans.Keyed {
     }
     haveKeysRepeated = asked < count;
     Subplans.Lists serving = isRead || lists == null ? null : lists.lookingUp(count);
-    boolean mayList = isListing && count >= Subplans.LISTED_MIN && serving == null && factory.context().mayReadMore(asked);
+    boolean mayList =
+        isListing
+            && count >= Subplans.LISTED_MIN
+            && serving == null
+            && factory.context().mayReadMore(asked);
 
     boolean isReady =
         isReady(

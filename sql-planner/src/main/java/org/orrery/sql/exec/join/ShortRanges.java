@@ -72,8 +72,7 @@ public record ShortRanges(Operators factory, long rowsMax) {
       case PhysicalPlan.Filter _, PhysicalPlan.Project _, PhysicalPlan.ProjectSet _ ->
           rowsInRanges(Plans.inputs(plan).getFirst(), most);
       case PhysicalPlan.TableScan scan when hasRange(scan) -> count(scan, most);
-      case PhysicalPlan.Append union
-          when Plans.has(union, ShortRanges::hasRange) -> {
+      case PhysicalPlan.Append union when Plans.has(union, ShortRanges::hasRange) -> {
         List<Integer> chosen = factory.chosen(union);
         long rows = chosen.size() > COUNTED_PARTS_MAX ? MANY : 0;
         for (int i = 0; i < chosen.size() && rows <= most; i++) {

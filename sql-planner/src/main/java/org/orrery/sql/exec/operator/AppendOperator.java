@@ -144,8 +144,7 @@ final class AppendOperator implements Operator {
       if (scan == null) {
         return List.of();
       }
-      rows +=
-          scan.isByKey() ? 1 : factory.context().rowsOf(scan);
+      rows += scan.isByKey() ? 1 : factory.context().rowsOf(scan);
     }
     var parts = new ArrayList<SharedScans.Part>();
     for (int i = 0; rows >= SharedInput.LARGE_ROWS_MIN && i < inputs.size(); i++) {

@@ -124,8 +124,7 @@ final class DeepPage implements Operator {
     List<KeySources.Source> sources = KeySources.of(sort.input(), key.column());
     return !sources.isEmpty()
         && (Each.all(sources, DeepPage::isIndexed)
-            || needed * SCANNED_A_SORTED_ROW
-                >= Plans.tableRows(sort.input(), factory.context()));
+            || needed * SCANNED_A_SORTED_ROW >= Plans.tableRows(sort.input(), factory.context()));
   }
 
   private static boolean isIndexed(KeySources.Source source) {

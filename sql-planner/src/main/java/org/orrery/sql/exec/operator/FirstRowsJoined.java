@@ -225,8 +225,7 @@ final class FirstRowsJoined {
   private boolean isLookedUp(PhysicalPlan plan) {
     return isOfSubquery
         ? SearchCosts.isLookedUp(plan)
-        : SearchCosts.readsOnly(
-            plan, scan -> new FewRows(factory.context()).of(scan, List.of()));
+        : SearchCosts.readsOnly(plan, scan -> new FewRows(factory.context()).of(scan, List.of()));
   }
 
   private PhysicalPlan firstOf(PhysicalPlan table, List<SortKey> keys) {

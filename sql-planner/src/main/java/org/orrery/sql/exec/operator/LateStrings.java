@@ -103,8 +103,7 @@ final class LateStrings {
   private static List<Wide> wideScans(
       PhysicalPlan plan, boolean isGrouped, ExecutionContext context, List<Wide> found) {
     if (plan instanceof TableScan scan && !scan.withRowIds() && scan.indexes().firstOf() == null) {
-      boolean areKeys =
-          isGrouped && context.rowsOf(scan) >= GROUPED_ROWS_MIN;
+      boolean areKeys = isGrouped && context.rowsOf(scan) >= GROUPED_ROWS_MIN;
       if ((areKeys || RowWidths.of(scan, context) >= NarrowPlan.GAIN_MIN)
           && !Plans.hasSubqueries(scan)) {
         found.add(new Wide(scan, areKeys ? 0 : NarrowPlan.GAIN_MIN));

@@ -150,7 +150,8 @@ final class NestedLoopOperator implements Operator {
         isCorrelated() ? factory.firsts(join.right(), join.correlation(), false) : null;
     this.lists =
         new SubqueryLists(
-            factory, factory.context(),
+            factory,
+            factory.context(),
             join.right(),
             join.correlation(),
             join.kind().givesPairs() ? Subplans.Need.ALL_ROWS : Subplans.Need.FIRST_ROWS);

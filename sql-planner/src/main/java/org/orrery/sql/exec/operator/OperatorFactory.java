@@ -151,9 +151,7 @@ public final class OperatorFactory implements Portioning.Factory {
         || portioning.isOfPortion()
         || Plans.has(
             plan,
-            node ->
-                node instanceof PhysicalPlan.TableScan scan
-                    && context.rowsOf(scan) >= rows);
+            node -> node instanceof PhysicalPlan.TableScan scan && context.rowsOf(scan) >= rows);
   }
 
   /** What a scan reads, of rows that are in further ranges too, or that a top-N may skip. */
@@ -365,14 +363,13 @@ public final class OperatorFactory implements Portioning.Factory {
     PhysicalPlan.TableScan scan = Pipelines.scan(plan);
     return scan != null
         && !scan.bounds().isEmpty()
-        && new FewRows(context).hasAtMost(TableScanOperator.splitsToCount(scan, this, List.of()), rowsMax);
+        && new FewRows(context)
+            .hasAtMost(TableScanOperator.splitsToCount(scan, this, List.of()), rowsMax);
   }
 
   @Override
   public synchronized boolean findsMany(PhysicalPlan.TableScan scan) {
-    if (pieces != null
-        || scan.isByKey()
-        || context.rowsOf(scan) <= KeyFilter.LISTED_MAX) {
+    if (pieces != null || scan.isByKey() || context.rowsOf(scan) <= KeyFilter.LISTED_MAX) {
       return false;
     }
     counted = counted == null ? new IdentityHashMap<>(1) : counted;

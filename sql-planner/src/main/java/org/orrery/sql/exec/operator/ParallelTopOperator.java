@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.operator;
 
-import org.orrery.sql.exec.plan.TableSizes;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -23,6 +22,7 @@ import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.rows.BatchBytes;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.Pipelines;
@@ -38,7 +38,6 @@ import org.orrery.sql.exec.top.LastBlocks;
 import org.orrery.sql.exec.top.TopOperator;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.Split;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * The first rows of a sort: each part of a large input keeps its own, and the best of these count.
@@ -114,7 +113,8 @@ final class ParallelTopOperator implements Operator, PartReader<TopOperator> {
     }
     return reaching(
         bound.isTimeColumn()
-            ? EndTimes.of(request, best, bound.isDescending(), rowsWanted, factory.context().access())
+            ? EndTimes.of(
+                request, best, bound.isDescending(), rowsWanted, factory.context().access())
             : LastBlocks.guesses(request, best.getFirst(), bound, rowsWanted, factory));
   }
 

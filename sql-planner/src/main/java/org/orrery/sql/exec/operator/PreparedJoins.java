@@ -337,14 +337,8 @@ final class PreparedJoins implements AutoCloseable {
       return Long.MAX_VALUE;
     }
 
-    long rows =
-        KEPT_ROWS_MIN
-            + RIGHT_ROWS_A_LEFT_ROW_MAX
-                * (long) context.rowsOf(left);
-    return context.rowsOf(right) > 2.0 * rows
-            && TurnedJoins.isPlain(join)
-        ? rows
-        : Long.MAX_VALUE;
+    long rows = KEPT_ROWS_MIN + RIGHT_ROWS_A_LEFT_ROW_MAX * (long) context.rowsOf(left);
+    return context.rowsOf(right) > 2.0 * rows && TurnedJoins.isPlain(join) ? rows : Long.MAX_VALUE;
   }
 
   /** The right columns that a join and its reader need. */

@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.operator;
 
-import org.orrery.sql.exec.plan.TableSizes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -15,11 +14,11 @@ import org.orrery.sql.exec.plan.PhysicalPlan.JoinKind;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanIndexes;
 import org.orrery.sql.exec.plan.SearchCosts;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.scan.KeyFilter;
 import org.orrery.sql.exec.stream.MeasuredOperator;
 import org.orrery.sql.exec.stream.ProjectOperator;
 import org.orrery.sql.exec.stream.SliceOperator;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * A join of which a limit wants any few rows, where an index finds the partners of each right row

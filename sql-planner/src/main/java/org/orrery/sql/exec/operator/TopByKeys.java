@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.operator;
 
-import org.orrery.sql.exec.plan.TableSizes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -22,6 +21,7 @@ import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.ScanOrder;
 import org.orrery.sql.exec.plan.SortKey;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.rows.QueryMemory;
 import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.sql.exec.scan.KeyFilter;
@@ -35,7 +35,6 @@ import org.orrery.sql.exec.top.OrderedScanOperator;
 import org.orrery.sql.exec.top.TopBySeries;
 import org.orrery.sql.exec.top.TopOfParts;
 import org.orrery.sql.exec.top.TopOperator;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * The first rows of a sort over joins or groups, when an index has the order of the first key. The
@@ -357,8 +356,7 @@ final class TopByKeys implements Operator {
       long more =
           count * Math.max(GROWTH_MIN, GROWTH_MIN * (long) rowsWanted / (rows.rowCount() + 1));
       // Short look-ups cost little, as when others have taken the first jobs of a queue.
-      if (count < SHORT_KEYS_MAX
-          && new FewRows(factory.context()).of(sort.input(), filters)) {
+      if (count < SHORT_KEYS_MAX && new FewRows(factory.context()).of(sort.input(), filters)) {
         more = Math.min(more, count * SHORT_GROWTH);
       } else {
         rounds++;

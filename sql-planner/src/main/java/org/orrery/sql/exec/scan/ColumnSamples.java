@@ -1,8 +1,8 @@
 package org.orrery.sql.exec.scan;
 
-import org.orrery.sql.exec.ExecutionContext;
 import java.util.List;
 import org.orrery.data.type.SqlType;
+import org.orrery.sql.exec.ExecutionContext;
 import org.orrery.storage.api.schema.TableSchema;
 
 /** What samples say of the columns of tables. Estimates: answers stay right when they are wrong. */

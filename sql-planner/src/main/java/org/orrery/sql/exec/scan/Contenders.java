@@ -78,8 +78,7 @@ final class Contenders {
       keys.forEach(key -> others.remove(/* element */ scan.columns().get(key.column())));
       hasLongStrings =
           context.hasTables()
-              && ColumnSamples.of(context).width(scan.table(), others)
-                  >= STRING_BYTES_MIN;
+              && ColumnSamples.of(context).width(scan.table(), others) >= STRING_BYTES_MIN;
     }
     return hasLongStrings;
   }

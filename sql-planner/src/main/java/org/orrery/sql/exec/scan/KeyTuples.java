@@ -53,8 +53,7 @@ public record KeyTuples(RowStore rows, int column) {
       return scan;
     }
     int rowCount = requireNonNull(best.getFirst().tuples()).rows.rowCount();
-    return combinations <= 2.0 * rowCount
-            || rowCount > context.rowsOf(scan) / ROWS_A_SEARCH
+    return combinations <= 2.0 * rowCount || rowCount > context.rowsOf(scan) / ROWS_A_SEARCH
         ? scan
         : scan.withIndexes(scan.indexes().inOneOf(branches(scan, best, rowCount)));
   }

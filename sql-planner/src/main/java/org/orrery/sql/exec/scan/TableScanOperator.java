@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.scan;
 
-import org.orrery.storage.api.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -41,6 +40,7 @@ import org.orrery.storage.api.RowFacts;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.FirstOf;
+import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TupleIds;
 import org.orrery.storage.api.UnreadValues;

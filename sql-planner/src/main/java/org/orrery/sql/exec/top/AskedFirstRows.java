@@ -219,8 +219,7 @@ public final class AskedFirstRows {
   /** Looks the missing keys up, until that has cost as much as reading the rows of all keys. */
   private boolean lookUp(FirstRowByKey target, Missing missing) {
     ExecutionContext context = factory.context();
-    if (rowsSearched
-        > Plans.SEARCHES_A_TABLE * context.rowsOf(scan)) {
+    if (rowsSearched > Plans.SEARCHES_A_TABLE * context.rowsOf(scan)) {
       hasAll = true;
       rowsLeft = Long.MAX_VALUE;
       return read(target, TableScanOperator.splits(scan, factory), null);

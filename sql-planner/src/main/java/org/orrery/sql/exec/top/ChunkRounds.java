@@ -1,6 +1,5 @@
 package org.orrery.sql.exec.top;
 
-import org.orrery.sql.exec.plan.TableSizes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.orrery.data.Batch;
@@ -10,11 +9,11 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;
 import org.orrery.sql.exec.sort.SortOperator;
-import org.orrery.storage.api.TableAccess;
 
 /**
  * All rows of a sort that begins with a large hypertable's time, sorted for a few chunks at a time.

@@ -7,9 +7,9 @@ import org.orrery.sql.exec.join.ShortRanges;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
+import org.orrery.sql.exec.plan.TableSizes;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TopBound;
-import org.orrery.sql.exec.plan.TableSizes;
 
 /** What the sizes of a plan's tables tell about the best way to its first rows in an order. */
 public final class JoinedSizes {
@@ -27,9 +27,7 @@ public final class JoinedSizes {
   /** The rows of the joined tables that no index narrows. */
   private static double unboundedRows(PhysicalPlan plan, TableSizes sizes) {
     if (plan instanceof PhysicalPlan.TableScan scan) {
-      return ShortRanges.hasRange(scan) || FewRows.asksForValues(scan)
-          ? 0
-          : sizes.rowsOf(scan);
+      return ShortRanges.hasRange(scan) || FewRows.asksForValues(scan) ? 0 : sizes.rowsOf(scan);
     }
     return plan instanceof PhysicalPlan.Limit || plan instanceof PhysicalPlan.Spool
         ? 0

@@ -67,8 +67,7 @@ public final class NearestRows implements Operator {
       return null;
     }
     var few = new FewRows(factory.context());
-    double share =
-        (double) rowsWanted / few.context().rowsOf(around.scan());
+    double share = (double) rowsWanted / few.context().rowsOf(around.scan());
     return few.isSmall(around.scan())
             || few.of(around.scan(), List.of())
             || share * TABLE_ROWS_A_ROW > 1

@@ -216,7 +216,9 @@ public final class RepeatedOrder {
     isHopeless |=
         factory.context().isOutdated(limit) || (groups != null && groups.isSearchedLong());
     if (isHopeless
- || current != null || starts < STARTS_MIN_KNOWN || !factory.context().mayReadMore(0)) {
+        || current != null
+        || starts < STARTS_MIN_KNOWN
+        || !factory.context().mayReadMore(0)) {
       return null;
     }
     try {

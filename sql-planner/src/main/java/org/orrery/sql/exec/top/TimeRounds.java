@@ -78,8 +78,7 @@ public final class TimeRounds implements Operator {
   private static @Nullable RisingKey keyOfRounds(PhysicalPlan.Sort sort, Operators factory) {
     RisingKey key = timeKey(sort, factory);
     return key != null
-            && factory.context().rowsOf(key.scan())
-                >= TABLE_ROWS_MIN
+            && factory.context().rowsOf(key.scan()) >= TABLE_ROWS_MIN
             && Plans.isRepeatable(sort)
             // A sort that runs for each outer row keeps what it learns, by the identity of its
             // plan.

@@ -1,6 +1,5 @@
 package org.orrery.sql.node.transaction;
 
-import org.orrery.sql.session.PlannedSizes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.orrery.sql.exec.plan.Expr;
 import org.orrery.sql.exec.plan.Plans;
 import org.orrery.sql.exec.plan.TupleId;
 import org.orrery.sql.session.ChosenDependencies;
+import org.orrery.sql.session.PlannedSizes;
 import org.orrery.sql.session.PlannedStatement;
 import org.orrery.sql.session.PlannedStatement.Dependency;
 import org.orrery.sql.session.PlannedStatement.Locked;
@@ -206,7 +206,7 @@ public final class PlanLocks {
     CatalogValue now = session.catalog();
     PlannedSizes sizes = plan.grounds().sizes();
     sizes.watch(session);
-    return group != null && now == known ? !sizes.isOutgrown() : plan.isValidIn(now, known);
+    return (group != null && now == known) ? !sizes.isOutgrown() : plan.isValidIn(now, known);
   }
 
   /** Whether a plan gives ids of rows for a later write, before which the rows must not move. */

@@ -1,6 +1,5 @@
 package org.orrery.sql.plan.estimate;
 
-import org.orrery.storage.api.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -31,6 +30,7 @@ import org.orrery.sql.exec.rows.RowStore;
 import org.orrery.storage.api.ScanCursor;
 import org.orrery.storage.api.ScanRequest;
 import org.orrery.storage.api.ScanRequest.ColumnRange;
+import org.orrery.storage.api.Snapshot;
 import org.orrery.storage.api.Split;
 import org.orrery.storage.api.TableAccess;
 import org.orrery.storage.api.Transaction;

@@ -1,6 +1,5 @@
 package org.orrery.storage.chunk.scan;
 
-import org.orrery.storage.chunk.container.PendingSegment;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ import org.orrery.storage.chunk.container.ChunkVersion;
 import org.orrery.storage.chunk.container.HotIndex;
 import org.orrery.storage.chunk.container.HotIndexes;
 import org.orrery.storage.chunk.container.HotView;
+import org.orrery.storage.chunk.container.PendingSegment;
 import org.orrery.storage.chunk.container.SealedRows;
 import org.orrery.storage.chunk.container.SeenRows;
 import org.orrery.storage.chunk.container.SegmentView;
