@@ -1,5 +1,6 @@
 package org.orrery.storage.segment;
 
+import org.orrery.base.error.OrreryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -98,7 +99,13 @@ public final class SegmentWriter implements AutoCloseable {
     SegmentCodec.encodeHeader(
         meta, isDense ? SegmentFormat.MAJOR : SegmentFormat.MAJOR_NOT_DENSE, header);
     header.putInt(Crc.of(header.array(), 0, SegmentFormat.HEADER_CRC_AT));
-    write(header);
+    try {
+      write(header);
+    } catch (OrreryException e) {
+      // No caller has the writer yet.
+      close();
+      throw e;
+    }
   }
 
   /** Says that single rows will be fetched, which are then cheaper to unpack and take more room. */

@@ -442,9 +442,10 @@ class SegmentTest {
     }
   }
 
-  @Test
-  void aFullDiskIsAnErrorOfItsOwn() {
-    files.setVolumeBytes(8000);
+  @ParameterizedTest
+  @ValueSource(ints = {1, 8000})
+  void aFullDiskIsAnErrorOfItsOwn(int volumeBytes) {
+    files.setVolumeBytes(volumeBytes);
 
     assertThatThrownBy(() -> write(rows(3000), 3000))
         .isInstanceOfSatisfying(
