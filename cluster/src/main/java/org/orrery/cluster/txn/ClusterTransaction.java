@@ -429,7 +429,9 @@ public final class ClusterTransaction implements Transaction {
   @Override
   public void flush() {
     requireOpen();
-    if (buffers.haveKeys() || buffers.singleShard() == 0 || buffers.doubleChunk(transactionId)) {
+    if (buffers.haveKeys()
+        || buffers.singleShard() == 0
+        || buffers.wouldDoubleChunk(transactionId)) {
       buffers.stage();
     }
     // Else nothing but the log can refuse the rows. They go with the rows of further INSERTs, or

@@ -201,8 +201,8 @@ final class WriteBuffers {
     return false;
   }
 
-  /** Whether some rows here double their chunk, which estimates should then know of. */
-  boolean doubleChunk(long transactionId) {
+  /** Whether some rows here would double their chunk, which estimates should then know of. */
+  boolean wouldDoubleChunk(long transactionId) {
     for (OwnerBuffer buffer : buffers.values()) {
       if (buffer.rowCount() >= DOUBLING_ROWS_MIN) {
         ChunkPlace place = buffer.place();

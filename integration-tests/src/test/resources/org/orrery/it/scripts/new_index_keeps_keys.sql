@@ -26,6 +26,16 @@ SELECT count(*) FROM people p JOIN versions v USING (id) WHERE p.xmin::text = v.
 --> (count int8)
 --> 3
 
+-- Nor does a write to a table that its transaction has altered.
+BEGIN;
+ALTER TABLE people ADD COLUMN age int;
+DELETE FROM people WHERE id = 3;
+--> 1 row
+COMMIT;
+SELECT count(*) FROM people p JOIN versions v USING (id) WHERE p.xmin::text = v.writer;
+--> (count int8)
+--> 2
+
 -- The copied keys still hold and find their rows.
 SET client_min_messages = warning;
 INSERT INTO people VALUES (4, 'ANN');

@@ -60,7 +60,7 @@ public final class AlteredTables {
   public static boolean settleForChunks(SessionAccess session, Relation relation) {
     TableEntry table = altered(session, relation);
     if (table != null) {
-      new TableRewrite(session).copy(table, new CatalogChange(session.catalog()));
+      TableRewrite.keepingKeys(session).copy(table, new CatalogChange(session.catalog()));
     }
     return table != null;
   }

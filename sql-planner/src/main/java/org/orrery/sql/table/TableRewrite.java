@@ -49,8 +49,8 @@ public final class TableRewrite {
     this.keepsKeys = keepsKeys;
   }
 
-  /** For a new index: the keys of the other indexes and {@code xmin} stay what they are. */
-  public static TableRewrite forNewKeys(SessionAccess session) {
+  /** For rows that do not change: their keys and {@code xmin} stay what they are. */
+  public static TableRewrite keepingKeys(SessionAccess session) {
     return new TableRewrite(session, true);
   }
 

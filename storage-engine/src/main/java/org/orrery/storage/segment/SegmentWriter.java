@@ -1,6 +1,5 @@
 package org.orrery.storage.segment;
 
-import org.orrery.base.error.OrreryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.orrery.base.actor.Crew;
 import org.orrery.base.error.Invariant;
+import org.orrery.base.error.OrreryException;
 import org.orrery.base.limit.HeapGuard;
 import org.orrery.base.seam.FileStore;
 import org.orrery.base.seam.StoredFile;

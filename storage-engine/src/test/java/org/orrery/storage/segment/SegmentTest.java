@@ -446,7 +446,6 @@ class SegmentTest {
   @ValueSource(ints = {1, 8000})
   void aFullDiskIsAnErrorOfItsOwn(int volumeBytes) {
     files.setVolumeBytes(volumeBytes);
-
     assertThatThrownBy(() -> write(rows(3000), 3000))
         .isInstanceOfSatisfying(
             OrreryException.class, e -> assertThat(e.state()).isEqualTo(SqlState.DISK_FULL));

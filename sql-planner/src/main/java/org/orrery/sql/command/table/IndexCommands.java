@@ -350,9 +350,9 @@ public final class IndexCommands {
     }
     var change = new CatalogChange(session.catalog()).put(index);
     if (locking == Locking.CONCURRENT) {
-      TableRewrite.forNewKeys(session).copyConcurrently(table, change);
+      TableRewrite.keepingKeys(session).copyConcurrently(table, change);
     } else {
-      TableRewrite.forNewKeys(session).copy(table, change);
+      TableRewrite.keepingKeys(session).copy(table, change);
     }
   }
 

@@ -61,7 +61,7 @@ final class KeyConstraints {
       index = new StoredKeyChoice(session).stored(table, index, true);
       var change = new CatalogChange(session.catalog()).put(index);
       if (index.hasStoredValues()) {
-        session.maintain(table, () -> TableRewrite.forNewKeys(session).copy(table, change));
+        session.maintain(table, () -> TableRewrite.keepingKeys(session).copy(table, change));
       } else {
         session.apply(change.put(table.nextVersion()));
       }

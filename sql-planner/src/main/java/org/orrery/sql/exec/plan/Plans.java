@@ -378,6 +378,12 @@ public final class Plans {
     return has(plan, node -> node instanceof PhysicalPlan.TableScan);
   }
 
+  /** How large the tables are that a statement reads. */
+  public interface TableSizes {
+    /** About how many rows the table of a scan has, with those of the statement's transaction. */
+    double rowsOf(PhysicalPlan.TableScan scan);
+  }
+
   /** The rows of all tables that a plan or its subqueries read. */
   public static long tableRows(PhysicalPlan plan, TableSizes sizes) {
     var rows = new double[1];

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.orrery.base.list.Each;
 import org.orrery.sql.exec.plan.PhysicalPlan.TableScan;
+import org.orrery.sql.exec.plan.Plans.TableSizes;
 import org.orrery.storage.api.schema.TableSchema;
 
 /**

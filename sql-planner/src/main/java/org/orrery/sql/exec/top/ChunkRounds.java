@@ -9,7 +9,7 @@ import org.orrery.sql.exec.eval.Operators;
 import org.orrery.sql.exec.fragment.ScanSpread;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.TableSizes;
+import org.orrery.sql.exec.plan.Plans.TableSizes;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.ScanSplits;
 import org.orrery.sql.exec.scan.TableScanOperator;

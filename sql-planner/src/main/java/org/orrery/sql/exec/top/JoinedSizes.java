@@ -7,7 +7,7 @@ import org.orrery.sql.exec.join.ShortRanges;
 import org.orrery.sql.exec.plan.Exprs;
 import org.orrery.sql.exec.plan.PhysicalPlan;
 import org.orrery.sql.exec.plan.Plans;
-import org.orrery.sql.exec.plan.TableSizes;
+import org.orrery.sql.exec.plan.Plans.TableSizes;
 import org.orrery.sql.exec.scan.Pipelines;
 import org.orrery.sql.exec.scan.TopBound;
 
