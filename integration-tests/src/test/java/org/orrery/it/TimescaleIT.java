@@ -39,8 +39,11 @@ class TimescaleIT extends HypertableSession {
           + " relnamespace WHERE c.oid < 16384 AND relkind <> 'S' AND nspname LIKE"
           + " '%timescaledb%'";
 
-  /** Gives a query's rows, and how often and how much it has read of a table. */
-  private static final String WORK_OF =
+  /**
+   * For the scripts that call them: {@code work_of} gives a query's rows, and how often and how
+   * much it has read of a table; {@code rows_expected} gives the planner's estimate.
+   */
+  private static final String MEASURING_FUNCTIONS =
       """
       CREATE FUNCTION work_of(query text, relation name, OUT answer text, OUT scans bigint, OUT rows_read bigint)
       LANGUAGE plpgsql AS $$
@@ -50,6 +53,12 @@ class TimescaleIT extends HypertableSession {
         EXECUTE format('SELECT array(SELECT x::text FROM (%s) x)', query) INTO answer;
         SELECT scans + seq_scan + coalesce(idx_scan, 0), rows_read + seq_tup_read + coalesce(idx_tup_fetch, 0)
           INTO scans, rows_read FROM pg_stat_xact_all_tables WHERE relid = relation::regclass;
+      END $$;
+      CREATE FUNCTION rows_expected(query text) RETURNS text LANGUAGE plpgsql AS $$
+      DECLARE plan jsonb;
+      BEGIN
+        EXECUTE 'EXPLAIN (FORMAT JSON) ' || query INTO plan;
+        RETURN plan #>> '{0,Plan,Plan Rows}';
       END $$
       """;
 
@@ -103,8 +112,10 @@ class TimescaleIT extends HypertableSession {
     execute(settings.toArray(String[]::new));
 
     String file = "timescale/" + script + ".sql";
-    if (SqlFile.read(file).stream().anyMatch(each -> each.sql().contains("work_of("))) {
-      execute(WORK_OF);
+    if (SqlFile.read(file).stream()
+        .map(each -> each.sql())
+        .anyMatch(sql -> sql.contains("work_of(") || sql.contains("rows_expected("))) {
+      execute(MEASURING_FUNCTIONS);
     }
     List<String> differences = run.differences(GoldenFile.of(file), settings);
 

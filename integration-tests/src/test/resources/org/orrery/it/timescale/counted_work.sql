@@ -40,14 +40,9 @@ SELECT answer, rows_read < 900000 AS few FROM work_of('SELECT count(*) FROM pare
 --> {(300)} | t
 
 -- The planner counts the rows of a series or an array.
-CREATE FUNCTION rows_expected(source text) RETURNS text LANGUAGE plpgsql AS $$
-DECLARE plan jsonb;
-BEGIN
-  EXECUTE 'EXPLAIN (FORMAT JSON) SELECT * FROM ' || source INTO plan;
-  RETURN plan #>> '{0,Plan,Plan Rows}';
-END $$;
-SELECT rows_expected('generate_series(10, 1, -3)') AS numbers, rows_expected('unnest(''{a,b}''::text[])') AS elements,
-  rows_expected('generate_series(now() - interval ''1 day'', now(), ''1 hour'')') AS hours;
+SELECT rows_expected('SELECT * FROM generate_series(10, 1, -3)') AS numbers,
+  rows_expected('SELECT * FROM unnest(''{a,b}''::text[])') AS elements,
+  rows_expected('SELECT * FROM generate_series(now() - interval ''1 day'', now(), ''1 hour'')') AS hours;
 --> (numbers text, elements text, hours text)
 --> 4 | 2 | 25
 -- A few values do not search a large table one by one, nor have it kept in memory.

@@ -1,10 +1,4 @@
 -- Plans and scans go by the rows that their own transaction has added.
-CREATE FUNCTION rows_expected(query text) RETURNS text LANGUAGE plpgsql AS $$
-DECLARE plan jsonb;
-BEGIN
-  EXECUTE 'EXPLAIN (FORMAT JSON) ' || query INTO plan;
-  RETURN plan #>> '{0,Plan,Plan Rows}';
-END $$;
 CREATE TABLE orders (id int PRIMARY KEY, customer int);
 INSERT INTO orders SELECT g, g % 3000 FROM generate_series(1, 30000) g;
 --> 30000 rows
